@@ -257,6 +257,7 @@ final class RecoverRunningTest {
         Confab survivor = loseMajority(true);
         useCertificate(TestAuthority.VOTER);
         assertRecovered(run("recover", "--survey=0s", "--force", "--tls-voters=" + TestAuthority.VOTER), survivor);
+        long recoveredEpoch = survivor.head().epoch().counter();
         survivor.close();
 
         // when
@@ -269,7 +270,7 @@ final class RecoverRunningTest {
         // then
         for (Confab pod : pods) {
             pod.awaitReady(ShopCluster.PATIENCE);
-            assertThat(pod.head().epoch().counter()).isEqualTo(1);
+            assertThat(pod.head().epoch().counter()).isEqualTo(recoveredEpoch + 1);
             assertThat(pod.access().mode()).isEqualTo(AccessMode.ENFORCING);
             assertThat(pod.map("vault").get("password")).contains("s3cret");
             assertThat(pod.pending()).hasSize(1);
