@@ -75,7 +75,7 @@ public final class Gossip implements Steppable {
         this.voterFinder = new VoterFinder(transport, membership, gossipMessenger);
         this.broadcast =
                 new BroadcastEndpoint(entries, transport, membership, voterFinder, gossipMessenger, random, listener);
-        this.linkOpener = new LinkOpener(gossipMessenger, membership, broadcast, listener::leader);
+        this.linkOpener = new LinkOpener(gossipMessenger, membership, broadcast, listener::leader, random);
         this.idleConnections = new IdleConnections(gossipMessenger, membership, voterFinder, linkOpener);
         this.goneAddresses = new GoneAddresses(gossipMessenger, membership, viewAge, entries);
     }

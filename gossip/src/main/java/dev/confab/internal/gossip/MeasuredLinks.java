@@ -5,6 +5,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.broadcast.Links;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.transport.ConnectionState;
 import dev.confab.internal.gossip.transport.Transport;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +28,19 @@ final class MeasuredLinks implements Links {
     @Override
     public long roundTripNanos() {
         return membership.roundTripNanos();
+    }
+
+    @Override
+    public boolean needsHandshake(PeerId peer) {
+        return membership
+                .addressOf(peer)
+                .filter(address -> transport.state(address) == ConnectionState.DISCONNECTED)
+                .isPresent();
+    }
+
+    @Override
+    public boolean wasCutOffFrom(PeerId peer) {
+        return membership.wasCutOffFrom(peer);
     }
 
     @Override

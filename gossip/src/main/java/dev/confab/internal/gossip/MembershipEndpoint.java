@@ -133,6 +133,11 @@ final class MembershipEndpoint {
         return membership.isOverloaded();
     }
 
+    /** See {@link Membership#wasCutOffFrom}. */
+    boolean wasCutOffFrom(PeerId peer) {
+        return membership.wasCutOffFrom(peer, gossipMessenger.nanoTime());
+    }
+
     /** Whether this node votes. */
     boolean isVoter() {
         return events.isVoter();

@@ -105,7 +105,8 @@ public final class Broadcast {
 
     /** A probe says that the peer has come that far. */
     public List<OutgoingBroadcast> onProbe(Sender from, Head head, long nowNanos) {
-        heard(from, head, nowNanos + graceNanos(head, 0));
+        long leastNanos = isLastResort(from.node(), head) ? options.requestTimeoutNanos() : 0;
+        heard(from, head, nowNanos + graceNanos(head, leastNanos));
         return puller.pullIfBehind(nowNanos);
     }
 
@@ -171,6 +172,18 @@ public final class Broadcast {
 
     int snapshotsKept() {
         return answers.snapshotsKept();
+    }
+
+    /**
+     * Whether a pull from that prober needs a new connection, for entries that the push or a lazy link is likely to bring. Without a wait, a
+     * slow push would start handshakes between random pairs of nodes, which would slow it further.
+     */
+    private boolean isLastResort(PeerId prober, Head head) {
+        return log.head().isBehind(head)
+                && Distance.isNear(log.head(), head)
+                && host.links().needsHandshake(prober)
+                && !host.links().wasCutOffFrom(prober)
+                && host.broadcastTree().hasLazyLinks(); // last, since it may have to build the tree
     }
 
     /** How long the push that leads to that head may still be on its way. */

@@ -86,7 +86,8 @@ public final class BroadcastTree {
 
     /**
      * The peers that {@code self} sends to after a commit at any of these origins: its children, its parent if that awaits a confirmation,
-     * and its lazy links. Origins outside this tree are ignored. If none is left, it returns the links that most origins have in common.
+     * and its lazy links in both directions, since it pulls over them if the push is late. Origins outside this tree are ignored. If none is
+     * left, it returns the links that most origins have in common.
      */
     public Set<PeerId> linksOf(PeerId self, Collection<PeerId> origins) {
         List<PeerId> known = origins.stream().filter(this::contains).toList();
@@ -95,6 +96,7 @@ public final class BroadcastTree {
             links.addAll(pushLinks(self, origin));
         }
         links.addAll(lazyLinks(self));
+        lazy.forEach(ring -> links.add(ring.previous(self)));
         links.removeIf(peer -> peer.equals(self) || !contains(peer));
         return links;
     }
@@ -117,6 +119,11 @@ public final class BroadcastTree {
             scope = children.forwardScope();
         }
         return List.of();
+    }
+
+    /** False in a cluster so small that the origin pushes to all. */
+    boolean hasLazyLinks() {
+        return !lazy.isEmpty();
     }
 
     /** To whom {@code self} tells its head: few, always the same, and everybody is told by as many. */

@@ -9,6 +9,12 @@ public interface Links {
     /** The measured round trip to the farther peers. */
     long roundTripNanos();
 
+    /** Whether a message to that peer would open a connection. */
+    boolean needsHandshake(PeerId peer);
+
+    /** Whether a partition may just have kept that peer's entries from this node. Their push is then lost, not late. */
+    boolean wasCutOffFrom(PeerId peer);
+
     /** Whether a message has arrived in part. It may bring what this node lacks. */
     boolean isReceiving();
 

@@ -51,6 +51,12 @@ final class Ring {
         return low;
     }
 
+    /** The peer before that one, which must be on the circle. */
+    PeerId previous(PeerId peer) {
+        int own = after(TreePosition.of(peer, order)) - 1;
+        return treePositions[Math.floorMod(own - 1, treePositions.length)].peer();
+    }
+
     /** The next one on the circle; the peer itself where it is alone. */
     PeerId next(PeerId peer) {
         int after = after(TreePosition.of(peer, order));

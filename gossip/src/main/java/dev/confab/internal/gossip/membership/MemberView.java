@@ -12,12 +12,20 @@ import org.jspecify.annotations.Nullable;
  * @param member the record
  * @param probePayload what it told last; null if it told this node nothing yet
  * @param heardNanos when that was, on the clock that this node's protocols are stepped by; means nothing without a pulse
- * @param goneNanos since when it is gone, on the same clock; means nothing while it is not
+ * @param goneNanos since when it is gone, on the same clock; for a peer that is not gone, when its record last changed
  */
 public record MemberView(Member member, @Nullable ProbePayload probePayload, long heardNanos, long goneNanos) {
 
     /** For how long a dead member counts as {@linkplain #hasVanished vanished}. */
     private static final Duration VANISHED_FOR = Duration.ofHours(1);
+
+    /** Longer than the members take to find each other again after a partition. */
+    private static final Duration STEADY_AFTER = Duration.ofSeconds(10);
+
+    /** Whether this peer is alive, and has not lately joined, returned or refuted a suspicion. */
+    boolean isSteady(long nowNanos) {
+        return member.state() == MemberState.ALIVE && nowNanos - goneNanos >= STEADY_AFTER.toNanos();
+    }
 
     /** Whether it stopped answering lately without leaving: it may have died, or be running behind a partition. */
     public boolean hasVanished(long nowNanos) {

@@ -106,6 +106,12 @@ public final class Membership {
         return memberStates.overload().isOverloaded();
     }
 
+    /** Whether this node or that peer was unreachable a moment ago, or the peer is new. */
+    public boolean wasCutOffFrom(PeerId peer, long nowNanos) {
+        MemberView row = memberStates.table().get(peer);
+        return row == null || !row.isSteady(nowNanos) || memberStates.health().factor() > 1;
+    }
+
     /** Call it when it is due, see {@link #nanosUntilDue}. A delay of more than 250 ms counts as no more than that. */
     public List<OutgoingMessage<MembershipMessage>> onTick(long nowNanos) {
         ClockReading at = moment(nowNanos);

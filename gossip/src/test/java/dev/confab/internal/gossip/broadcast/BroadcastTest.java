@@ -42,6 +42,7 @@ class BroadcastTest implements PlainHost, EntryLog, Links {
     private boolean isReceiving;
     private long roundTrip;
     private List<PeerId> region = List.of();
+    private List<PeerId> unconnected = List.of();
     private PeerId self = PeerId.of("a");
     private BroadcastTree broadcastTree = BroadcastTree.of(List.of(self, B, C));
     private final Broadcast broadcast = broadcast();
@@ -98,6 +99,35 @@ class BroadcastTest implements PlainHost, EntryLog, Links {
 
         isReceiving = false;
         assertThat(sent(broadcast.onTick(late))).isInstanceOf(Pull.class);
+    }
+
+    @Test
+    void shouldOpenAConnectionToAProberOnlyAsTheLastResort() {
+        broadcastTree = treeWithLazyLinks();
+        unconnected = List.of(B);
+
+        assertThat(broadcast.onProbe(Sender.believed(B), head(6, 0), 0)).isEmpty();
+        assertThat(broadcast.onTick(TIMEOUT - 1)).isEmpty();
+        assertThat(sent(broadcast.onTick(TIMEOUT))).isInstanceOf(Pull.class);
+    }
+
+    @Test
+    void shouldPullAtOnceInASmallClusterOverAnOpenConnectionOrFromFarBehind() {
+        unconnected = List.of(B);
+        assertThat(sent(broadcast().onProbe(Sender.believed(B), head(6, 0), 0))).isInstanceOf(Pull.class);
+
+        broadcastTree = treeWithLazyLinks();
+        assertThat(sent(broadcast().onProbe(Sender.believed(C), head(6, 0), 0))).isInstanceOf(Pull.class);
+        assertThat(sent(broadcast().onProbe(Sender.believed(B), head(99, 0), 0)))
+                .isInstanceOf(Pull.class);
+    }
+
+    private BroadcastTree treeWithLazyLinks() {
+        List<PeerId> nodes = new ArrayList<>(List.of(self, B, C));
+        for (int i = 0; i < BroadcastTree.DIRECT_MAX; i++) {
+            nodes.add(PeerId.of("other-" + i));
+        }
+        return BroadcastTree.of(nodes);
     }
 
     @Test
@@ -534,6 +564,16 @@ class BroadcastTest implements PlainHost, EntryLog, Links {
     @Override
     public long roundTripNanos() {
         return roundTrip;
+    }
+
+    @Override
+    public boolean needsHandshake(PeerId peer) {
+        return unconnected.contains(peer);
+    }
+
+    @Override
+    public boolean wasCutOffFrom(PeerId peer) {
+        return false;
     }
 
     @Override

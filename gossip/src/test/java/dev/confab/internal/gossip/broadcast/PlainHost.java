@@ -14,6 +14,16 @@ public interface PlainHost extends BroadcastHost {
         }
 
         @Override
+        public boolean needsHandshake(PeerId peer) {
+            return false;
+        }
+
+        @Override
+        public boolean wasCutOffFrom(PeerId peer) {
+            return false;
+        }
+
+        @Override
         public boolean isReceiving() {
             return false;
         }

@@ -12,10 +12,13 @@ import dev.confab.internal.gossip.membership.Formation;
 import dev.confab.internal.gossip.membership.Founder;
 import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.gossip.membership.MembershipCodec;
+import dev.confab.internal.gossip.membership.MembershipMessage;
 import dev.confab.internal.gossip.membership.MembershipOptions;
 import dev.confab.internal.gossip.membership.Seed;
 import dev.confab.internal.gossip.simulation.SimulatedTransport.Message;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -40,6 +43,7 @@ public final class WholeFleet implements Population {
     private static final int OVERHEAD_BYTES = 100;
 
     private static final Epoch EPOCH = new Epoch(1, 7);
+    private static final byte[] EMPTY_MESSAGE = MembershipCodec.encode(new MembershipMessage.Updates(List.of()));
 
     private final Random random;
     private final Network network;
@@ -51,6 +55,7 @@ public final class WholeFleet implements Population {
     private long bytes;
     private long messages;
     private long broadcastHandshakes;
+    private long linksOpenedAhead;
     private long wrongVerdicts;
     private final boolean hasClocksApart;
     private int doubtful;
@@ -108,6 +113,10 @@ public final class WholeFleet implements Population {
     /** Connections opened so far for entries and heads, by all. */
     long broadcastHandshakes() {
         return broadcastHandshakes;
+    }
+
+    long linksOpenedAhead() {
+        return linksOpenedAhead;
     }
 
     /** How many connections each follower that runs has dialled and not closed. */
@@ -357,6 +366,7 @@ public final class WholeFleet implements Population {
         nodes.get(from).processor.spend(message);
         if (message.isFirst()) {
             broadcastHandshakes += message.subject().equals("gossip.broadcast") ? 1 : 0;
+            linksOpenedAhead += Arrays.equals(message.payload(), EMPTY_MESSAGE) ? 1 : 0;
             nodes.get(from).processor.spend(Processor.HANDSHAKE_NANOS);
         }
         if (message.subject().equals("gossip.broadcast")) {

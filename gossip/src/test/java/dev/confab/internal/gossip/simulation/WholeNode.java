@@ -15,6 +15,7 @@ import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.PeerIdentity;
 import dev.confab.internal.gossip.wire.SupportedRules;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** One node of a {@link WholeFleet}: all of gossip as it runs in production, over a log that is simulated. */
@@ -102,6 +103,11 @@ final class WholeNode implements GossipListener, NodeLoop {
 
     @Override
     public void onFormation(FormationOutcome outcome) {}
+
+    @Override
+    public Optional<PeerId> leader() {
+        return Optional.of(nameOf(0));
+    }
 
     @Override
     public boolean isVoter() {
