@@ -4,6 +4,8 @@ import com.sun.management.UnixOperatingSystemMXBean;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.gossip.transport.ClusterSecret;
+import dev.confab.watch.Watch;
+import dev.confab.watch.WatchEvent;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -52,9 +55,14 @@ final class FleetProcess {
                 nodes.forEach(node -> node.awaitReady(PATIENCE));
                 yield nodes.size();
             }
+            case "prestart" -> {
+                nodes.forEach(FleetProcess::startListenerThread);
+                yield nodes.size();
+            }
             case "heard" -> awaitHeard(argument);
             case "used" -> argument.equals("nanos") ? system.getProcessCpuTime() : system.getOpenFileDescriptorCount();
-            default -> throw new IllegalArgumentException("expected start, await, heard or used, found " + question);
+            default ->
+                throw new IllegalArgumentException("expected start, await, prestart, heard or used, found " + question);
         };
     }
 
@@ -78,6 +86,14 @@ final class FleetProcess {
                 .onChange((before, now) -> heardByNode.put(name, new Heard(now, System.currentTimeMillis())));
         nodes.add(node);
         return node;
+    }
+
+    /** Has the node call a listener, without any message. Its thread then stays for 30 s. */
+    private static void startListenerThread(Confab node) {
+        var called = new CompletableFuture<WatchEvent>();
+        var subscription = node.map("unused").listen(Watch.namespace().withPresent(), called::complete);
+        called.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        subscription.close();
     }
 
     /** Returns when the last listener got that value. */

@@ -2,6 +2,8 @@ package dev.confab.benchmarks;
 
 import dev.confab.Confab;
 import dev.confab.gossip.PeerChange;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Hundreds of real nodes with a secret, through puts, a shortage of processor time and kills. Each voter has a JVM, a quarter of the
@@ -23,6 +26,14 @@ final class LargeFleet implements Harness {
 
     /** As in a small container. G1's threads would wait for the processors, with all nodes of the JVM stopped. */
     private static final List<String> JVM_OPTIONS = List.of("-XX:+UseSerialGC", "-Xms2g");
+
+    /** In a virtual machine, page faults can stretch a collection to seconds, and here it stops hundreds of nodes. */
+    private static final List<String> SHARED_JVM_OPTIONS = Stream.concat(
+                    JVM_OPTIONS.stream(), Stream.of("-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages"))
+            .toList();
+
+    /** A JVM starts one thread at a time, so nodes that share it queue up for their listener threads. This starts those before the put. */
+    private static final boolean PRESTARTS = Boolean.getBoolean("prestart");
 
     private static final int WARM_UP_PUTS = 25;
     private static final int HOGS = 300;
@@ -60,8 +71,10 @@ final class LargeFleet implements Harness {
         try (SelfSigned certificates = new SelfSigned(home);
                 AutoCloseable ending = () -> processes.forEach(Child::close)) {
             certificates.add("node", "-keyalg EC -groupname secp256r1");
-            IntStream.range(0, VOTERS + 2)
-                    .forEach(i -> processes.add(Child.start(JVM_OPTIONS, FleetProcess.class, arguments)));
+            for (int i = 0; i < VOTERS + 2; i++) {
+                processes.add(
+                        Child.start(i < VOTERS ? JVM_OPTIONS : SHARED_JVM_OPTIONS, FleetProcess.class, arguments));
+            }
             IntStream.range(0, VOTERS).forEach(i -> processes.get(i).ask("start " + i));
             try (Confab writer = new FleetProcess(arguments).start(VOTERS).awaitReady(FleetProcess.PATIENCE)) {
                 writer.listenToPeers(event -> deaths.addAndGet(event.change() == PeerChange.FAILED ? 1 : 0));
@@ -74,7 +87,7 @@ final class LargeFleet implements Harness {
         return rows;
     }
 
-    private void measureFirstPut(Confab writer) throws InterruptedException {
+    private void measureFirstPut(Confab writer) throws IOException, InterruptedException {
         long begin = System.currentTimeMillis();
         for (int i = 0; i < followers; i++) {
             processes.get(i % 4 == 3 ? VOTERS + 1 : VOTERS).ask("start " + (VOTERS + 1 + i));
@@ -83,8 +96,14 @@ final class LargeFleet implements Harness {
             }
         }
         add(followers + " followers join", (System.currentTimeMillis() - begin) / 1000 + " s");
-        rest(120);
+        rest(110);
+        if (PRESTARTS) {
+            processes.forEach(each -> each.ask("prestart listeners"));
+        }
+        rest(10);
+        long dialsBefore = dials();
         add("the first put two minutes later, to the last listener", put(writer) + " ms");
+        add("connections opened during it", String.valueOf(dials() - dialsBefore));
         puts(writer, WARM_UP_PUTS);
         add("a warm put", puts(writer, 15));
     }
@@ -159,6 +178,15 @@ final class LargeFleet implements Harness {
                 .skip(processes.size() - (long) jvms)
                 .mapToLong(each -> Long.parseLong(each.ask("used " + what)))
                 .sum();
+    }
+
+    /** How many TCP connections all processes in this network namespace have opened. */
+    private static long dials() throws IOException {
+        List<List<String>> table = Files.readAllLines(Path.of("/proc/net/snmp")).stream()
+                .filter(line -> line.startsWith("Tcp:"))
+                .map(line -> List.of(line.split(" ", -1)))
+                .toList();
+        return Long.parseLong(table.get(1).get(table.get(0).indexOf("ActiveOpens")));
     }
 
     private void starve(int seconds) throws InterruptedException {
