@@ -33,7 +33,7 @@ final class SmokeTest {
     @EnabledOnOs(OS.LINUX)
     void shouldMeasureALargeFleet() throws Exception {
         assertThat(new LargeFleet(4, false, LargeFleet.Extent.ALL).run(TINY))
-                .hasSize(11)
+                .hasSize(12)
                 .allSatisfy(row -> assertThat(row.measured()).matches("\\d.*"));
     }
 
