@@ -22,8 +22,8 @@ final class OverloadSimulationTest {
     /** 400 nodes on two cores. An idle node needs an eighth of that. */
     private static final double USUAL_SHARE = 0.005;
 
-    /** Children, a parent, lazy links in both directions, voters, and the dead that were looked for lately. */
-    private static final int CONNECTIONS_MAX = 10 + 1 + 6 + 3 + 4;
+    /** Children, a parent, lazy links, voters, and the dead that were looked for lately. */
+    private static final int CONNECTIONS_MAX = 10 + 1 + 3 + 3 + 4;
 
     private static final int ENTRY_BYTES = 200;
     private static final Conditions CONDITIONS = Conditions.latency(Duration.ofMillis(1), Duration.ofMillis(5));
