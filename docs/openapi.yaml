@@ -923,7 +923,8 @@ components:
             properties: {namespace: {type: string}}
             oneOf:
               - {required: [key, version], properties: {key: {type: string}, version: {type: integer, description: 0 if the key must not exist.}}}
-              - {required: [unchangedSince], properties: {unchangedSince: {$ref: '#/components/schemas/Position'}}}
+              - {required: [unchangedSince], properties: {unchangedSince: {$ref: '#/components/schemas/Position'},
+                  withRollouts: {type: boolean, description: 'Also fails if a rollout in the namespace has started or ended since, or its schema has changed. Counts as two more conditions. Needs a node of 0.7.0.'}}}
         onlyIfChanged: {type: boolean, description: Makes no commit if all values are stored already.}
         effectiveAt: {$ref: '#/components/schemas/Time', description: Schedules the changes.}
     Import: {type: object, additionalProperties: false, required: [values], properties: {

@@ -12,14 +12,15 @@ import { save } from './save.js';
  * @param {Change[]} write.list
  * @param {Timing} write.timing
  * @param {Api['Tried']} write.tried its dry run
- * @param {string} [write.guard] another namespace that must not have changed since the dry run
+ * @param {string} [write.guard] for an approval, the claim's namespace. The write fails if that has changed, and by `withRollouts`
  * @param {string} [write.orderReason] for an order that is stored ahead of the values
  * @param {(text: string) => void} report
  */
 export async function saveChanges({ list, timing, tried, guard, orderReason = timing.reason }, report) {
     requireFuture(timing);
     let { position } = tried;
-    const conditions = () => [...conditionsOf(list), ...(guard ? [{ namespace: guard, unchangedSince: position }] : [])];
+    const conditions = () =>
+        guard ? [...conditionsOf(list).map(withRollouts), { namespace: guard, unchangedSince: position }] : conditionsOf(list);
     if ((timing.mode === 'rollout' || timing.mode === 'scheduled') && list.some((change) => change.order)) {
         // the places of new keys can be stored before the keys exist
         const body = { ...transaction(list), conditions: conditions(), changes: [] };
@@ -49,6 +50,9 @@ export function conditionsOf(list) {
     const based = list.filter(({ base }) => base);
     return [...new Map(based.map(({ namespace, base }) => [base + namespace, { namespace, unchangedSince: base }])).values()];
 }
+
+/** Makes it also fail if the write could abort other rollouts than before. @param {ReturnType<typeof conditionsOf>[number]} condition */
+export const withRollouts = (condition) => ({ ...condition, withRollouts: true });
 
 /** @param {Change[]} list @param {Timing} [timing] @returns {Api['Transaction']} */
 export function transaction(list, timing) {

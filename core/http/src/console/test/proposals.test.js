@@ -180,8 +180,11 @@ describe('proposals', { timeout: 900_000 }, () => {
     test('overwrites no order and aborts no rollout that came after the click', async () => {
         const { alice } = people;
         const start = (ns) => cluster.api('POST rollouts', { namespaces: { [ns]: { values: { a: 3 } } }, steps: ['50%'], requests: true });
+        const addRule = (ns) => cluster.api(`PUT schemas/${ns}`, { rules: { a: 'type=int' } });
         for (const [ns, step, interfere, notice] of [
-            ['prod/acme/rolled', /because=Deciding/, start, 'has started meanwhile'],
+            ['prod/acme/rolled', /because=Deciding/, start, 'rollouts or proposals here meanwhile'],
+            ['prod/acme/rolled-later', /because=.*Proposal\+/, start, 'rollouts or proposals here meanwhile'],
+            ['prod/acme/ruled', /because=.*Proposal\+/, addRule, 'rollouts or proposals here meanwhile'],
             ['prod/acme/moved', /because=.*Proposal\+/, (ns) => store(ns, { c: 1, b: 1, a: 1 }), 'has changed since'],
         ]) {
             await store(ns, { b: 1, a: 1, c: 1 });

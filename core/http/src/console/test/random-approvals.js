@@ -10,7 +10,17 @@ const STEPS = { claim: /because=Deciding/, write: /because=.*Proposal\+/, remova
 
 /** One proposal, of dev, on which two approvers decide while something goes wrong. */
 export class RandomApproval {
-    static MISHAPS = ['race', 'overtake', 'loseAnswer', 'loseRemoval', 'changeLeader', 'editTarget', 'editProposal', 'withdraw'];
+    static MISHAPS = [
+        'race',
+        'overtake',
+        'loseAnswer',
+        'loseRemoval',
+        'changeLeader',
+        'editTarget',
+        'editProposal',
+        'withdraw',
+        'startRollout',
+    ];
 
     count = 0;
 
@@ -161,6 +171,20 @@ export class RandomApproval {
         return this.interfere(approver, withdraw, 'Closed by user:dev');
     }
 
+    /** The approver has not seen it, and so must not abort it. */
+    async startRollout(approver) {
+        const body = { namespaces: { [this.ns]: { values: { size: 7 } } }, steps: ['50%'], requests: true };
+        let started;
+        await this.interfere(
+            approver,
+            async () => (started = await this.cluster.api('POST rollouts', body)),
+            /here meanwhile|open rollout/,
+        );
+        assert.notEqual((await this.cluster.api(`GET rollouts/${started.id}`)).phase, 'aborted');
+        await this.cluster.api(`POST rollouts/${started.id}/actions/abort`); // the quota allows five
+        return 0;
+    }
+
     async interfere(approver, action, notice) {
         const request = await this.approveUpTo(approver, this.pick(['claim', 'write', 'write']));
         await action();
@@ -176,9 +200,9 @@ export class RandomApproval {
             [`history/${this.ns}`, 'pending', 'rollouts'].map((path) => this.cluster.api(`GET ${path}`)),
         );
         return [
-            ...commits.filter((commit) => commit.revision > revision && commit.author !== 'user:root' && commit.changes.length > 0),
+            ...commits.filter((commit) => commit.revision > revision && commit.changes.length > 0),
             ...[...pending, ...rollouts].filter(({ key, namespaces }) => !key && namespaces.includes(this.ns)),
-        ];
+        ].filter(({ author }) => author !== 'user:root');
     }
 
     async assertWritten(write, { mode, preview }, before) {

@@ -6,7 +6,7 @@
 import { Problem, refresh, send, warnings } from '../api.js';
 import { namespacesOf } from '../draft.js';
 import { save } from '../save.js';
-import { conditionsOf, requireFuture, saveChanges, transaction, withBase } from '../writes.js';
+import { conditionsOf, requireFuture, saveChanges, withBase, withRollouts } from '../writes.js';
 import { titleOf } from './approvals.js';
 import { fromText, toText } from './format.js';
 import { claimOf, commonPrefix, homeOf, keyOf, newId } from './names.js';
@@ -38,12 +38,11 @@ export async function propose(id, list, timing, report) {
 /** Writes what that dry run showed, or nothing. @param {Proposal} proposal @param {Api['Tried']} shown @param {Timing} timing @param {Report} report */
 export async function approve(proposal, shown, timing, report) {
     requireFuture(timing);
-    const unchanged = conditionsOf(withBase(proposal.list, shown.position));
+    const unchanged = conditionsOf(withBase(proposal.list, shown.position)).map(withRollouts);
     const { position, state, obstacle } = await stopEarlierAttempts(proposal, { value: newId(), expiresAfter: CLAIM_LIFETIME }, unchanged);
     if (state !== 'open') {
         throw new Error(obstacle ?? 'Somebody has decided on this proposal meanwhile.');
     }
-    await requireSameAborts(proposal, shown);
     const reason = `${titleOf(proposal)} of ${proposal.author}. ${timing.reason}`;
     const saved = await saveChanges(
         {
@@ -60,14 +59,6 @@ export async function approve(proposal, shown, timing, report) {
         warnings.set([...warnings.value, 'it is saved, but if its proposal is still listed, open that and take it off the list.']),
     );
     return saved;
-}
-
-/** The start of a rollout fails no condition. @param {Proposal} proposal @param {Api['Tried']} shown */
-async function requireSameAborts({ list }, shown) {
-    const { abortedRollouts } = await send('Tried', 'transactions', { query: { dryRun: true }, body: transaction(list) });
-    if (abortedRollouts.some(({ id }) => !shown.abortedRollouts.some((seen) => seen.id === id))) {
-        throw new Error('A rollout of these keys has started meanwhile. Check this page, and try again.');
-    }
 }
 
 /** Only removes keys, which a full quota allows. @param {Proposal} proposal @param {string} reason unless it turns out to be approved */
@@ -112,6 +103,6 @@ async function commit(proposal, edits, because, conditions) {
 function explainConflict(error) {
     refresh();
     throw Problem.is(error, 'conflict', 'precondition-failed', 'other-epoch')
-        ? new Error('Somebody has changed values or proposals here meanwhile. Check this page, and try again.')
+        ? new Error('Somebody has changed values, schemas, rollouts or proposals here meanwhile. Check this page, and try again.')
         : error;
 }

@@ -36,6 +36,11 @@ public final class Author {
             }
 
             @Override
+            public void ifSameRollout(Transaction transaction, String namespace, long revision) {
+                transaction.ifSameRollout(namespace, revision);
+            }
+
+            @Override
             public void markAsFromPlan(Rollout rollout) {
                 rollout.markAsFromPlan();
             }

@@ -171,6 +171,15 @@ public final class Transaction {
     }
 
     /**
+     * Requires that no rollout there has started or ended after that revision, which {@link #ifRevision} misses. The schema must be unchanged
+     * too, since a write also aborts a rollout whose candidates would then break a rule.
+     */
+    void ifSameRollout(String namespace, long revision) {
+        conditions.add(new Condition.Unchanged(SystemNamespaces.candidates(namespace), revision));
+        conditions.add(new Condition.Unchanged(SystemNamespaces.schema(namespace), revision));
+    }
+
+    /**
      * Gives the keys that order. It writes only the records that differ, on condition that the order is unchanged, also since the revision
      * of an earlier {@link #ifRevision}.
      */

@@ -107,7 +107,7 @@ final class SealingResealCommand extends PermissionCommand {
         ApiRequest write = writeOptions
                 .addTo(ApiRequest.of("POST", "transactions"))
                 .withBody(new TransactionBody(
-                        List.of(new ConditionBody(namespace, key, Optional.of(stored.version()), Optional.empty())),
+                        List.of(ConditionBody.ofVersion(namespace, stored.key(), stored.version())),
                         List.of(ChangeBody.of(namespace, stored.key(), sealed, null)),
                         false,
                         Optional.empty(),

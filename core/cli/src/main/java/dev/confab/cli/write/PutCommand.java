@@ -95,10 +95,7 @@ public final class PutCommand extends NamespaceWriteCommand {
                 .get(key));
         ApiRequest write = request("POST", "transactions")
                 .withBody(new TransactionBody(
-                        version == null
-                                ? List.of()
-                                : List.of(new ConditionBody(
-                                        namespace, Optional.of(key), Optional.of(version), Optional.empty())),
+                        version == null ? List.of() : List.of(ConditionBody.ofVersion(namespace, key, version)),
                         List.of(ChangeBody.of(namespace, key, text, expiresAfter)),
                         false,
                         Optional.ofNullable(effectiveAt)

@@ -104,13 +104,18 @@ final class Transactions {
                     Query.position("unchangedSince", condition.unchangedSince().get());
             call.reach(position);
             transaction.ifRevision(namespace, position.revision());
+            if (condition.withRollouts()) {
+                AuthorAccess.AUTHOR.get().ifSameRollout(transaction, namespace, position.revision());
+            }
         } else if (condition.unchangedSince().isEmpty()
+                && !condition.withRollouts()
                 && condition.key().isPresent()
                 && condition.version().isPresent()) {
             transaction.ifVersion(
                     namespace, condition.key().get(), condition.version().get());
         } else {
-            throw new IllegalArgumentException("a condition must have either key and version, or unchangedSince");
+            throw new IllegalArgumentException(
+                    "a condition must have either key and version, or unchangedSince and perhaps withRollouts");
         }
     }
 

@@ -257,8 +257,11 @@ final class Write {
         String namespace = SystemNamespaces.subject(conflict.failed().namespace());
         Optional<String> key =
                 conflict.failed() instanceof Condition.Version version ? Optional.of(version.key()) : Optional.empty();
+        String change = SystemNamespaces.isCandidates(conflict.failed().namespace())
+                ? "a rollout in " + namespace + " started or ended"
+                : namespace + " was changed";
         String what = key.map(name -> name + " of " + namespace + " has the version " + conflict.actual())
-                .orElse(namespace + " was changed in revision " + conflict.actual());
+                .orElse(change + " in revision " + conflict.actual());
         return new Problem(
                 Conditions.of(call).isGiven() ? Problem.Type.PRECONDITION_FAILED : Problem.Type.CONFLICT,
                 what + ", so nothing was written; read again, then decide",

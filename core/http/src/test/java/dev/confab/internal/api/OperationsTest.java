@@ -164,6 +164,30 @@ final class OperationsTest extends SharedCluster {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldAbortALaterRolloutOnlyIfTheConditionLeavesRolloutsOut(boolean withRollouts) {
+        String write = "POST transactions {'changes':[{'namespace':'prod/rolled','key':'a','value':2}],"
+                + "'conditions':[{'namespace':'prod/rolled','unchangedSince':'SEEN','withRollouts':" + withRollouts
+                + "}]}";
+        String seen = admin.send("PUT keys/prod/rolled/a 1").json().text("position");
+        TestJson rollout = admin.send(
+                        "POST rollouts {'namespaces':{'prod/rolled':{'values':{'a':3}}},'steps':[1],'paused':true}")
+                .json();
+
+        if (withRollouts) {
+            assertThat(admin.send(write.replace("SEEN", seen))
+                            .is("409 conflict")
+                            .text())
+                    .contains("a rollout in prod/rolled started or ended");
+            seen = rollout.text("position");
+        }
+
+        assertThat(admin.send(write.replace("SEEN", seen)).json().objects("abortedRollouts"))
+                .map(aborted -> aborted.text("id"))
+                .containsExactly(rollout.text("id"));
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "PUT keys/prod/typo/a?dryrun=true 1",
@@ -176,6 +200,7 @@ final class OperationsTest extends SharedCluster {
                 "PATCH namespaces {'namespaces':{'prod/typo':{'values':{'a':1},'rule':{}}}}",
                 "POST transactions {'changes':[{'namespace':'prod/typo','key':'a','value':1}],'condition':[]}",
                 "POST transactions {'changes':[{'namespace':'prod/typo','key':'a','value':1,'remove':true}]}",
+                "POST transactions {'changes':[{'namespace':'prod/typo','key':'a','value':1}],'conditions':[{'namespace':'prod/typo','key':'a','version':0,'withRollouts':true}]}",
                 "POST rollbacks/prod/typo {'to':1,'keys':[]}"
             })
     void shouldWriteNothingForAMistypedRequest(String request) {

@@ -31,6 +31,9 @@ public interface AuthorAccess {
     /** Lets the transaction give the keys of that namespace this order, which may name keys that come later. */
     void arrange(Transaction transaction, String namespace, List<String> keys);
 
+    /** Lets the transaction require that the namespace has the same rollout, if any, and the same schema as at that revision. */
+    void ifSameRollout(Transaction transaction, String namespace, long revision);
+
     /** Says that the rollout brings the values of files. */
     void markAsFromPlan(Rollout rollout);
 }

@@ -39,7 +39,16 @@ public interface WriteMessages {
     }
 
     record ConditionBody(
-            String namespace, Optional<String> key, Optional<Long> version, Optional<String> unchangedSince) {}
+            String namespace,
+            Optional<String> key,
+            Optional<Long> version,
+            Optional<String> unchangedSince,
+            @Json.Flag boolean withRollouts) {
+
+        public static ConditionBody ofVersion(String namespace, String key, long version) {
+            return new ConditionBody(namespace, Optional.of(key), Optional.of(version), Optional.empty(), false);
+        }
+    }
 
     record ImportBody(@Json.Required Map<String, String> values) {}
 
