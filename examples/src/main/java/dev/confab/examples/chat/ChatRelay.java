@@ -39,6 +39,7 @@ public final class ChatRelay {
                 new HistoryClient(URI.create(args[0]), Path.of(args[1]), args.length == 5 ? args[4] : "");
         ChatRelay relay =
                 new ChatRelay(history, new Webhook(Path.of(args[2]), TimeUnit.SECONDS::sleep), Path.of(args[3]));
+        System.out.println("posting new commits until you stop this program");
         while (true) {
             try {
                 relay.catchUp();
@@ -51,6 +52,7 @@ public final class ChatRelay {
 
     /** Posts what came after the cursor. Without a cursor, it begins at the newest commit. */
     void catchUp() throws IOException, InterruptedException {
+        chat.checkAddress(); // now, rather than at the first change
         Token head = history.head();
         if (Files.notExists(cursorFile)) {
             history.readBack(head, commit -> false).start().save(cursorFile);

@@ -70,18 +70,32 @@ final class Webhook {
         }
     }
 
+    /** Fails if the file holds no URL. It sends nothing. */
+    void checkAddress() throws IOException {
+        newRequest();
+    }
+
     private HttpResponse<Void> send(String body) throws IOException, InterruptedException {
+        HttpRequest request = newRequest()
+                .header("Content-Type", "application/json")
+                .timeout(TIMEOUT)
+                .POST(BodyPublishers.ofString(body))
+                .build();
         try {
-            HttpRequest request = HttpRequest.newBuilder(
-                            URI.create(Files.readString(addressFile).strip()))
-                    .header("Content-Type", "application/json")
-                    .timeout(TIMEOUT)
-                    .POST(BodyPublishers.ofString(body))
-                    .build();
             return http.send(request, BodyHandlers.discarding());
         } catch (IOException | IllegalArgumentException e) {
             throw new IOException("could not post to the chat (" + e.getClass().getSimpleName()
-                    + "); check the network, and that WEBHOOK_FILE is a file with one URL");
+                    + "); check the network, and the URL in WEBHOOK_FILE");
+        }
+    }
+
+    private HttpRequest.Builder newRequest() throws IOException {
+        try {
+            return HttpRequest.newBuilder(
+                    URI.create(Files.readString(addressFile).strip()));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new IOException("WEBHOOK_FILE must name a file with one URL ("
+                    + e.getClass().getSimpleName() + ")");
         }
     }
 }

@@ -87,19 +87,19 @@ class ChatRelayTest {
         bob.transaction()
                 .put(ORDERS, "api-secret", "")
                 .remove(ORDERS, "old")
-                .because("OPS-1")
+                .because("[console 1ckp354] OPS-1")
                 .commit()
                 .join();
         bob.transaction()
-                .put("proposals/prod", "x1-secret", VALUE, Duration.ofDays(7))
+                .put("proposals/prod", "proposal-a1-secret", VALUE, Duration.ofDays(7))
                 .commit()
                 .join();
         bob.transaction()
-                .remove("proposals/prod", "x1-secret")
+                .remove("proposals/prod", "proposal-a1-secret")
                 .because("withdrawn")
                 .commit()
                 .join();
-        bob.map("proposals/prod").put("x1-claim", VALUE).join();
+        bob.map("proposals/prod").put("proposal-a1-claim", VALUE).join();
         String id = bob.rollout()
                 .put(ORDERS, "pool", VALUE)
                 .to(Audience.requests())
@@ -116,9 +116,10 @@ class ChatRelayTest {
                 .satisfiesExactly(
                         line -> assertThat(line)
                                 .endsWith(": bob removed old in prod/orders, set api-secret in prod/orders (OPS-1)"),
-                        line -> assertThat(line).endsWith(": bob proposed a change to prod"),
-                        line -> assertThat(line).endsWith(": bob closed a proposal for prod (withdrawn)"),
-                        line -> assertThat(line).contains(": bob aborted rollout " + id, "INC-9"));
+                        line -> assertThat(line).endsWith(": bob opened proposal a1 for prod"),
+                        line -> assertThat(line).endsWith(": bob closed proposal a1 for prod (withdrawn)"),
+                        line -> assertThat(line)
+                                .contains(": rollout " + id + " was aborted in prod/orders (", "by bob: INC-9"));
     }
 
     @Test
@@ -140,7 +141,7 @@ class ChatRelayTest {
             assertThat(chat.lines())
                     .singleElement()
                     .asString()
-                    .contains("aborted rollout " + id, "pool")
+                    .contains(": rollout " + id + " was aborted in prod/orders (", "pool")
                     .doesNotContain(VALUE);
             assertThat(pool.get()).isEqualTo(5);
         }
@@ -222,7 +223,7 @@ class ChatRelayTest {
         assertThat(chat.lines())
                 .containsSequence(expected)
                 .doesNotHaveDuplicates()
-                .anyMatch(line -> line.contains("aborted rollout " + id))
+                .anyMatch(line -> line.contains("rollout " + id + " was aborted"))
                 .noneMatch(line -> line.contains("missing"));
         assertThat(chat.lines().get(0)).startsWith("The cluster was restored");
         assertThatThrownBy(() -> newClient().readBack(oldHead, commit -> true)).hasMessageContaining("epoch");
@@ -253,9 +254,10 @@ class ChatRelayTest {
 
     @Test
     void shouldExplainBadFilesWithoutQuotingThem() throws Exception {
-        put("key");
         Files.writeString(webhook, chat.address() + " oops");
         assertFails("a file with one URL");
+        Files.writeString(webhook, chat.address() + "\r\n");
+        put("key");
         Files.writeString(cursor, "");
         assertFails("delete it");
         Files.delete(cursor);
