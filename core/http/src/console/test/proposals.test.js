@@ -180,7 +180,7 @@ describe('proposals', { timeout: 900_000 }, () => {
     test('overwrites no order and aborts no rollout that came after the click', async () => {
         const { alice } = people;
         const start = (ns) => cluster.api('POST rollouts', { namespaces: { [ns]: { values: { a: 3 } } }, steps: ['50%'], requests: true });
-        const addRule = (ns) => cluster.api(`PUT schemas/${ns}`, { rules: { a: 'type=int' } });
+        const addRule = (ns) => cluster.api(`PUT schemas/${ns}`, { rules: { a: 'type=decimal' } });
         for (const [ns, step, interfere, notice] of [
             ['prod/acme/rolled', /because=Deciding/, start, 'rollouts or proposals here meanwhile'],
             ['prod/acme/rolled-later', /because=.*Proposal\+/, start, 'rollouts or proposals here meanwhile'],
@@ -212,6 +212,25 @@ describe('proposals', { timeout: 900_000 }, () => {
         await dev.sees('sealed values cannot be proposed');
         await alice.open(earlier);
         await alice.sees(`This cannot be approved. ${ns} is sealed`);
+    });
+
+    test('names the grant for proposing to somebody who may only read', async () => {
+        await cluster.api('PUT grants?principal=user:dev&namespace=prod/globex&right=READ');
+        await store('prod/globex', { size: 1 });
+        await people.dev.open('browse?ns=prod/globex');
+        await people.dev.sees('needs WRITE on prod/globex', 'To propose changes, WRITE on proposals/prod/globex is enough');
+    });
+
+    test('tells the proposer that an approved rollout was aborted', async () => {
+        const { dev, alice } = people;
+        const ns = 'prod/acme/aborted';
+        const view = await plant(ns, json(ns, { values: { size: '1' } }, { mode: 'rollout', audience: 'requests', steps: '50%' }));
+        await alice.open(view);
+        await alice.click('Approve and save');
+        await alice.page.waitForURL(/#\/rollout/);
+        await cluster.api(`POST rollouts/${alice.page.url().split('id=')[1]}/actions/abort`);
+        await dev.open(view);
+        await dev.sees(/Approved by user:alice. Its rollout \w+ is aborted/);
     });
 
     test('writes nothing for an approver whose grant ends after the click', async (context) => {

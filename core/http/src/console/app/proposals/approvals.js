@@ -11,7 +11,7 @@ const TITLE = /(?<=\[console \w+] )Proposal [0-9a-f]{16} \(revision \d+\)/;
 
 /** @typedef {import('../draft.js').Change} Change */
 /** @typedef {import('./state.js').Stored} Stored */
-/** @typedef {{author: string, revision: number, rollout?: string, due?: string}} Approval */
+/** @typedef {{author: string, revision: number, rollout?: string, phase?: string, due?: string}} Approval */
 
 /** The reason of its approval begins with this. @param {Stored} proposal */
 export const titleOf = ({ id, revision }) => `Proposal ${id} (revision ${revision})`;

@@ -10,6 +10,7 @@ export function useDraftRights(namespaces) {
     const seals = useApi('Sealing', root ? 'sealing' : '').data?.prefixes;
     const isSealed = seals?.some((seal) => namespaces.some((namespace) => covers(seal.prefix, namespace)));
     const mayPropose = Boolean(data && !data.missing && seals && !isSealed);
-    const missing = toSave && isSealed ? `${toSave}, and sealed values cannot be proposed` : toSave;
+    const toPropose = data?.missing ? `. To propose changes, WRITE on ${homeOf(prefix)} is enough` : '';
+    const missing = toSave && toSave + (isSealed ? ', and sealed values cannot be proposed' : toPropose);
     return { mayPropose, mustPropose: mayPropose && Boolean(toSave), missing: mayPropose ? undefined : missing };
 }

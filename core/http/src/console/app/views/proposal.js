@@ -69,9 +69,9 @@ function Details({ proposal }) {
 }
 
 /** @param {import('../proposals/approvals.js').Approval} approval @param {string} ns */
-function approvedWrite({ rollout, due, revision }, ns) {
+function approvedWrite({ rollout, phase, due, revision }, ns) {
     if (rollout) {
-        return link(`See rollout ${rollout}`, 'rollout', { id: rollout });
+        return link(`Its rollout ${rollout} is ${phase}`, 'rollout', { id: rollout });
     }
     return due ? link(all('It is due at ', time(due)), 'pending') : link(`See revision ${revision}`, 'history', { ns, upTo: revision });
 }
@@ -93,7 +93,7 @@ function Approval({ proposal }) {
         missing
             ? [
                   h('fieldset', { disabled: true, class: 'plain' }, fields),
-                  note('info', `It waits for an approver. To approve it, ${missing}.`),
+                  note('info', `It waits for an approver. You cannot approve it: ${missing}.`),
               ]
             : h(Form, { onSubmit }, h('div', { onKeyDown: ignoreEnter }, fields), submit('Approve and save', !mayApprove)),
     );

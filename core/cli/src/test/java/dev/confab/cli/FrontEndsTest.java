@@ -127,6 +127,16 @@ history.on-demand=true http-api.proposals=proposals
         assertThat(ofCommand(variables, Map.of()).ignored()).containsExactly("CONFAB_BUNDLE", "CONFAB_DATA_DIR");
     }
 
+    @Test
+    void shouldTurnOnProposalsByAFlag() throws Exception {
+        Path token = Files.writeString(home.resolve("ops.token"), "t".repeat(32));
+
+        NodeSettings settings = ofCommand(
+                Map.of(), Map.of(), "--console", "--proposals=asked", "--http-api-token=ops=" + token + ",READ,*");
+
+        assertThat(settings.options()).extracting("httpApi.console.proposals").isEqualTo("asked");
+    }
+
     private ConfabOptions.Builder inJava(Tls tls) throws IOException {
         return ConfabOptions.builder()
                 .cluster("shop")

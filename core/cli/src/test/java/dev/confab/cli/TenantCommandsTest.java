@@ -217,7 +217,9 @@ final class TenantCommandsTest {
     @Test
     void shouldLetAProposerWriteOnlyProposalsAndLeaveThoseOutOfExportsPlansAndSearches() {
         String key = "proposal-0123456789abcdef-secret";
-        done("root", "tenant add lab/hooli --admin user:hooli --proposer user:dev --proposals lab/asked --yes");
+        String add = "tenant add lab/hooli --admin user:hooli --proposer user:dev --proposals lab/asked --yes";
+        assertThat(done("root", add).err()).contains("confab node --console --proposals lab/asked");
+        assertThat(run("hooli", add).err()).contains("ask an administrator of the cluster");
         done("hooli", "put lab/hooli owner hooli");
 
         done("dev", "put lab/asked/lab/hooli " + key + " hooli-needle --for 7d");

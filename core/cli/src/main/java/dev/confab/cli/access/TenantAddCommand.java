@@ -90,6 +90,44 @@ final class TenantAddCommand extends PermissionCommand {
     @Override
     protected Report run(ClusterClient cluster) {
         ClientSealing.requirePrefix(prefix);
+        try {
+            addSteps(cluster);
+        } catch (Problem e) {
+            if (e.type() == Problem.Type.DENIED) { // it names only the first grant that is missing
+                program()
+                        .complain(
+                                "this also needs ADMIN on the shared layers; ask an administrator of the cluster to run it");
+            }
+            throw e;
+        }
+        steps.keySet().forEach(step -> program().complain(Escapes.line(step)));
+        approval.confirm(program().console(), "this sets up the tenant " + Escapes.line(prefix), "Do that?");
+
+        List<JsonObject> answers = new ArrayList<>();
+        steps.forEach((step, write) -> answers.add(make(cluster, step, write)));
+        // The last step is a grant. If it is backed up, so are the earlier ones.
+        WriteView last = answers.get(answers.size() - 1).as(WriteView.class);
+        if (cluster.access().mode() != AccessMode.ENFORCING) {
+            program().warn("tenants are not kept apart until: confab access enforce");
+        }
+        if (!proposers.isEmpty()) {
+            program()
+                    .complain(Escapes.line("the console needs the same root: confab node --console --proposals "
+                            + proposalsRoot + ", or confab.http-api.proposals"));
+        }
+        return Report.done(
+                        Escapes.line(prefix) + " is set up\n",
+                        Json.object(
+                                "prefix",
+                                prefix,
+                                "steps",
+                                steps.keySet(),
+                                "warnings",
+                                QuotaCommand.list(cluster).warnings()))
+                .withNoticesOf(last);
+    }
+
+    private void addSteps(ClusterClient cluster) {
         addQuota(prefix);
         if (publicKey != null) {
             addSeal(cluster, PublicSealKey.pem(publicKey));
@@ -102,26 +140,6 @@ final class TenantAddCommand extends PermissionCommand {
                 .distinct()
                 .filter(principal -> !administrators.contains(principal))
                 .forEach(principal -> addTenantAccess(cluster, principal, Right.READ));
-        steps.keySet().forEach(step -> program().complain(Escapes.line(step)));
-        approval.confirm(program().console(), "this sets up the tenant " + Escapes.line(prefix), "Do that?");
-
-        List<JsonObject> answers = new ArrayList<>();
-        steps.forEach((step, write) -> answers.add(make(cluster, step, write)));
-        // The last step is a grant. If it is backed up, so are the earlier ones.
-        WriteView last = answers.get(answers.size() - 1).as(WriteView.class);
-        if (cluster.access().mode() != AccessMode.ENFORCING) {
-            program().warn("tenants are not kept apart until: confab access enforce");
-        }
-        return Report.done(
-                        Escapes.line(prefix) + " is set up\n",
-                        Json.object(
-                                "prefix",
-                                prefix,
-                                "steps",
-                                steps.keySet(),
-                                "warnings",
-                                QuotaCommand.list(cluster).warnings()))
-                .withNoticesOf(last);
     }
 
     private void addQuota(String namespace) {

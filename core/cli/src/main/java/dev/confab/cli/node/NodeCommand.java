@@ -62,6 +62,10 @@ public final class NodeCommand extends ProgramCommand {
                     API + "tokens",
                     OptionSpec.builder("--http-api-token").type(List.class).paramLabel("NAME=FILE,RIGHT,PREFIX"),
                     "Accept the tokens of that file, such as ci=ci.token,WRITE,prod,staging; may be repeated.")
+            .add(
+                    API + "proposals",
+                    OptionSpec.builder("--proposals").type(String.class).paramLabel("ROOT"),
+                    "With --console: turn on proposals, and store them below that namespace.")
             .text(API + "certificate", "PEM", "The API's own certificate.")
             .text(API + "key", "PEM", "Its private key.")
             .toggle(API + "insecure", "Serve it beyond loopback without TLS, as behind a proxy.");
@@ -82,6 +86,10 @@ public final class NodeCommand extends ProgramCommand {
             try (TrialToken token = hasConsole ? TrialToken.ifNeeded(given, program()::warn) : null) {
                 NodeSettings settings = new NodeSettings(token == null ? given : given.with(token.said()), labels);
                 settings.ignored().forEach(key -> program().warn("confab node does not use " + key));
+                if (given.find(API + "proposals").isPresent()
+                        && given.find(API + "console").isEmpty()) {
+                    program().warn("proposals are off, since they need the console; add --console");
+                }
                 Optional<String> console = consoleLink(given, token);
                 try (Confab confab = Confab.start(settings.options())) {
                     return NodeRunner.serve(
