@@ -25,8 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sealed writes in processes of their own, and in bulk. */
+/** Sealed writes in processes of their own, and in bulk. The bulk keeps the cores busy, and has deadlines. */
 @Tag("system")
+@Tag("alone")
 final class SealedWritesSlowTest {
 
     private static final String APP = "acme/app";
