@@ -67,6 +67,34 @@ final class NodeCommandTest {
     }
 
     @Test
+    void shouldWarnOfProposalsWithoutTheConsole() throws Exception {
+        // given
+        String address = FreePorts.address();
+        Path token = Files.writeString(home.resolve("ops.token"), "t".repeat(32));
+        FutureTask<Ended> node = new FutureTask<>(() -> run(
+                "node",
+                "--listen=" + address,
+                "--http-api=127.0.0.1:0",
+                "--http-api-token=ops=" + token + ",READ,*",
+                "--proposals=asked"));
+        Thread thread = new Thread(node);
+
+        // when
+        thread.start();
+        Ended status;
+        try {
+            status = run("status", "--seeds=" + address, "--timeout=60s");
+        } finally {
+            thread.interrupt();
+        }
+        Ended stopped = node.get(1, TimeUnit.MINUTES);
+
+        // then
+        assertThat(status.exitCode()).as(stopped.err()).isZero();
+        assertThat(stopped.err()).contains("proposals are off", "add --console");
+    }
+
+    @Test
     void shouldEndWithAnErrorIfTheNodeFailsForGood() throws Exception {
         // given a directory with the ledger of another one
         for (String directory : List.of("own", "other")) {
