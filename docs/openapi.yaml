@@ -735,6 +735,17 @@ paths:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Usage'}}},
           headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/hidden-keys/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: getHiddenKeys
+      summary: Asks all nodes which keys of a namespace a higher layer or another source hides.
+      parameters: [{$ref: '#/components/parameters/namespaceName'}]
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/HiddenKeys'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/texts/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
                  {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
@@ -1100,7 +1111,15 @@ components:
       pending: {$ref: '#/components/schemas/Texts'}, silent: {$ref: '#/components/schemas/Texts'},
       vanished: {$ref: '#/components/schemas/Texts', description: They stopped answering within the last hour without leaving.},
       restarts: {type: array, items: {allOf: [{$ref: '#/components/schemas/Restart'}], type: object, unevaluatedProperties: false, required: [node], properties: {
-        node: {type: string}}}}}}
+        node: {type: string}}}},
+      hiddenKeys: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: Among the keys whose last change was one of the revisions.}}}
+    HiddenKeys: {type: object, additionalProperties: false, required: [hiddenKeys], properties: {
+      hiddenKeys: {type: array, items: {$ref: '#/components/schemas/Hidden'}}}}
+    Hidden: {description: Keys that one kind of source hides on the same nodes. Nodes before 0.8.0 report none., type: object, additionalProperties: false,
+      required: [namespace, cause, keys, nodes], properties: {
+      namespace: {type: string}, nodes: {$ref: '#/components/schemas/Texts'},
+      cause: {type: string, description: 'One of layer, key, variable, argument, system property, property source and override.'},
+      keys: {$ref: '#/components/schemas/TextsByName', description: 'Each with the name of what hides it; empty for a layer that the caller may not read.'}}}
     Restart: {description: A key that takes effect only after a restart. Its bean ends with (possibly) if that is not certain. For a key without effect it is a reason that ends with (a restart does not help)., type: object, required: [namespace, key, bean], properties: {
       namespace: {type: string}, key: {type: string}, bean: {type: string}}}
     Status: {type: object, additionalProperties: false, required: [revision, rules, access, protected, unprotected, voters, problems, notes, nodes], properties: {

@@ -2,6 +2,7 @@
 import { h } from '../preact.js';
 import { useApi } from '../api.js';
 import { all, badge, count, link, loaded, note, row, table } from '../ui.js';
+import { hiddenWarnings, isAmongHidden, mayHelp, restartState } from './untaken.js';
 
 /** @param {import('../ui.js').ViewProps} props */
 export function Arrival({ at: { revision, ns, also } }) {
@@ -9,17 +10,21 @@ export function Arrival({ at: { revision, ns, also } }) {
     const adoption = useApi('Adoption', 'adoption', { query: { revision }, everyMillis: 5000 });
     return all(
         h('h1', null, `Saved as revision ${revision}`),
-        loaded(adoption, ({ applied, rejecting, pending, silent, vanished = [], restarts }) => {
+        loaded(adoption, ({ applied, rejecting, pending, silent, vanished = [], restarts, hiddenKeys = [] }) => {
             const rejections = Object.entries(rejecting);
             const total = applied.length + rejections.length + pending.length + silent.length + vanished.length;
+            const hiding = new Set(hiddenKeys.flatMap(({ nodes }) => nodes));
             const rows = [
                 ...rejections.map(([node, why]) => [node, badge('bad', 'rejects it'), why]),
                 ...restarts
                     .filter((each) => !ns || namespaces.includes(each.namespace))
+                    .filter((each) => !isAmongHidden(hiddenKeys, each.node, each))
                     .map((each) => [
                         each.node,
-                        badge('warn', 'needs a restart'),
-                        `${each.bean} takes ${each.key} of ${each.namespace} only at the start`,
+                        badge('warn', restartState(each.bean)),
+                        mayHelp(each.bean)
+                            ? `${each.bean} takes ${each.key} of ${each.namespace} only at the start`
+                            : `${each.key} of ${each.namespace}: ${each.bean}`,
                     ]),
                 ...pending.map((node) => [node, badge('info', 'not yet'), '']),
                 ...[...silent, ...vanished].map((node) => [
@@ -27,7 +32,11 @@ export function Arrival({ at: { revision, ns, also } }) {
                     badge('warn', 'does not answer'),
                     'It may be running without the change.',
                 ]),
-                ...applied.map((node) => [node, badge('good', 'applied'), '']),
+                ...applied.map((node) => [
+                    node,
+                    hiding.has(node) ? badge('warn', 'applied, but hidden') : badge('good', 'applied'),
+                    '',
+                ]),
             ];
             return [
                 note(
@@ -35,6 +44,7 @@ export function Arrival({ at: { revision, ns, also } }) {
                     `Applied by ${applied.length} of ${count(total, 'node')}.`,
                     rejections.length > 0 && ' A node that rejects a value keeps its last good one, and may fail at its next start.',
                 ),
+                hiddenWarnings(hiddenKeys).map((warning) => note('warn', warning)),
                 table(['Node', 'State', 'Details'], rows),
             ];
         }),

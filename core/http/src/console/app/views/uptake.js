@@ -1,8 +1,9 @@
-// Which applications reject a value of a namespace, or wait for a restart. It asks all nodes, so it does so only on a click.
+// Which applications reject or hide a value of a namespace, or wait for a restart. It asks all nodes, so it does so only on a click.
 import { h, useState } from '../preact.js';
 import { send, useApi } from '../api.js';
 import { Form, all, badge, count, muted, note, row, some, table, time } from '../ui.js';
 import { keyName } from '../values.js';
+import { hider, isAmongHidden, restartState } from './untaken.js';
 
 const ROWS_MAX = 50;
 
@@ -16,20 +17,25 @@ export function Uptake({ ns }) {
             send('Status', 'status'),
             send('Origins', 'origins/-', { query: { namespaceName: ns } }),
         ]);
-        setFound(findings(status, origins));
+        const answers = await Promise.all(
+            origins.layers.map((layer) => send('HiddenKeys', 'hidden-keys/-', { query: { namespaceName: layer } })),
+        );
+        // That a layer of this page overrides a lower one is plain from its table.
+        const hidden = answers.flatMap(({ hiddenKeys }) => hiddenKeys).filter((each) => each.namespace === ns || each.cause !== 'layer');
+        setFound(findings(status, origins, hidden));
     }
     return right && !right.missing
         ? h(
               Form,
               { onSubmit },
-              row(h('button', null, 'Check the applications'), muted('Asks all nodes for rejected values and pending restarts.')),
+              row(h('button', null, 'Check the applications'), muted('Asks all nodes for rejected and hidden values, and pending restarts.')),
               found,
           )
         : null;
 }
 
-/** @param {Api['Status']} status @param {Api['Origins']} origins */
-function findings({ nodes, vanished = [] }, { layers, keys }) {
+/** @param {Api['Status']} status @param {Api['Origins']} origins @param {Api['Hidden'][]} hidden */
+function findings({ nodes, vanished = [] }, { layers, keys }, hidden) {
     /** A rejection names no namespace. That of a missing key has no revision either, and is only counted. @param {{key: string, revision: number}} rejection */
     const isOfHere = ({ key, revision }) => keys[key]?.layers?.some((stored) => stored.revision === revision);
     const others = nodes.flatMap(({ rejectedValues = [] }) => rejectedValues.filter((rejection) => !isOfHere(rejection))).length;
@@ -38,8 +44,13 @@ function findings({ nodes, vanished = [] }, { layers, keys }) {
             .filter(isOfHere)
             .map(({ key, reason, setting }) => [keyName(key), node, badge('bad', 'rejects it'), all(reason, muted(setting))]),
         ...pendingRestarts
-            .filter((restart) => layers.includes(restart.namespace))
+            .filter((restart) => layers.includes(restart.namespace) && !isAmongHidden(hidden, node, restart))
             .map(({ key, bean }) => [keyName(key), node, badge('warn', restartState(bean)), bean]),
+        ...hidden
+            .filter((each) => each.nodes.includes(node))
+            .flatMap(({ cause, keys: names }) =>
+                Object.entries(names).map(([key, name]) => [keyName(key), node, badge('warn', 'hides it'), `by ${hider(cause, name)}`]),
+            ),
     ]);
     const incomplete = nodes.filter(
         ({ state, rejectedValues, rejectedValueCount = 0 }) =>
@@ -49,17 +60,9 @@ function findings({ nodes, vanished = [] }, { layers, keys }) {
     return all(
         rows.length > 0
             ? some(rows, ROWS_MAX, 'row', (shown) => table(['Key', 'Node', 'State', 'Details'], shown))
-            : note(unknown > 0 ? 'info' : 'good', 'No node reports that it rejects one of these values, or waits for a restart.'),
+            : note(unknown > 0 ? 'info' : 'good', 'No node reports that it rejects or hides one of these values, or waits for a restart.'),
         others > 0 && note('info', `Nodes report ${count(others, 'rejection')} of missing keys or other values. See Cluster.`),
         unknown > 0 && note('warn', `${count(unknown, 'node')} gave no answer, or only a part. See Cluster.`),
         row(muted('As of ', time(new Date().toISOString(), 'medium'))),
     );
-}
-
-/** By the marks of `RestartMark`. @param {string} bean */
-function restartState(bean) {
-    if (bean.endsWith(' (a restart does not help)')) {
-        return 'does not take it';
-    }
-    return bean.endsWith(' (possibly)') ? 'may need a restart' : 'needs a restart';
 }

@@ -43,9 +43,10 @@ public final class LayeredMap extends ConfigView {
 
     /**
      * Returns these layers below that one, which counts in this process only. Several may be put over each other; the last is
-     * the highest.
+     * the highest. The node logs once which stored keys they hide.
      */
     public LayeredMap overriddenBy(Overrides overrides) {
+        node.overrideLog().add(new Layers(List.of(overrides.layer()), layers.namespaces()));
         return new LayeredMap(node, layers.under(overrides.layer()));
     }
 

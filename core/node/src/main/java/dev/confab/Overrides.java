@@ -1,6 +1,8 @@
 package dev.confab;
 
+import dev.confab.internal.replica.Hider;
 import dev.confab.internal.replica.LocalLayer;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -18,17 +20,17 @@ public final class Overrides {
 
     private final LocalLayer layer;
 
-    private Overrides(SortedMap<String, String> values, boolean areVariables) {
+    private Overrides(SortedMap<String, String> values, boolean areVariables, Map<String, Hider> origins) {
         if (values.size() > KEYS_MAX) {
             throw new IllegalArgumentException(
                     "overrides must be at most " + KEYS_MAX + " keys, were " + values.size() + "; narrow the prefix");
         }
-        this.layer = new LocalLayer(values, areVariables);
+        this.layer = new LocalLayer(values, areVariables, origins);
     }
 
     /** Those keys and values. */
     public static Overrides of(Map<String, String> values) {
-        return new Overrides(new TreeMap<>(values), false);
+        return new Overrides(new TreeMap<>(values), false, Map.of());
     }
 
     /**
@@ -42,12 +44,15 @@ public final class Overrides {
     static Overrides systemProperties(String prefix, Properties properties) {
         requirePrefix(prefix);
         SortedMap<String, String> found = new TreeMap<>();
+        Map<String, Hider> origins = new HashMap<>();
         for (String name : properties.stringPropertyNames()) {
             if (name.startsWith(prefix) && name.length() > prefix.length()) {
-                found.put(name.substring(prefix.length()), properties.getProperty(name));
+                String key = name.substring(prefix.length());
+                found.put(key, properties.getProperty(name));
+                origins.put(key, new Hider(Hider.Kind.SYSTEM_PROPERTY, name));
             }
         }
-        return new Overrides(found, false);
+        return new Overrides(found, false, origins);
     }
 
     /**
@@ -64,13 +69,16 @@ public final class Overrides {
     static Overrides environment(String prefix, Map<String, String> variables) {
         requirePrefix(prefix);
         SortedMap<String, String> found = new TreeMap<>();
+        Map<String, Hider> origins = new HashMap<>();
         ServiceVariables ofServices = new ServiceVariables(variables);
         variables.forEach((name, value) -> {
             if (name.startsWith(prefix) && name.length() > prefix.length() && !ofServices.test(name)) {
-                found.put(key(name.substring(prefix.length())), value);
+                String key = key(name.substring(prefix.length()));
+                found.put(key, value);
+                origins.put(key, new Hider(Hider.Kind.VARIABLE, name));
             }
         });
-        return new Overrides(found, true);
+        return new Overrides(found, true, origins);
     }
 
     private static String key(String name) {

@@ -100,7 +100,8 @@ final class WaitOptionTest {
         JsonObject all = JsonObject.parse("""
         {"applied":["orders-1"],"restarts":[{"node":"orders-1","namespace":"prod","key":"db.url","bean":"dataSource"}]}""");
 
-        Report report = new AdoptionReport(all.as(AdoptionView.class), List.of("prod")).after(Report.NOTHING, false);
+        Report report = new AdoptionReport(all.as(AdoptionView.class), List.of("prod"), key -> true)
+                .after(Report.NOTHING, false);
 
         assertThat(report.exitCode()).isZero();
         assertThat(report.complaint())
@@ -108,11 +109,33 @@ final class WaitOptionTest {
     }
 
     @Test
+    void shouldGiveOneLineForEachCause() {
+        JsonObject all = JsonObject.parse("""
+        {"applied":["a","b"],"rejecting":{"c":"size is no number","d":"size is no number"},
+         "restarts":[{"node":"a","namespace":"prod","key":"url","bean":"pool"},
+                     {"node":"b","namespace":"prod","key":"user","bean":"pool"},
+                     {"node":"a","namespace":"prod","key":"idle","bean":"EnvConfigSource overrides it (a restart does not help)"}],
+         "hiddenKeys":[{"namespace":"prod","cause":"variable","keys":{"idle":"IDLE"},"nodes":["a"]},
+                       {"namespace":"prod","cause":"variable","keys":{"max":"MAX"},"nodes":["a","b"]},
+                       {"namespace":"test","cause":"layer","keys":{"max":"test/orders"},"nodes":["b"]}]}""");
+
+        Report report = new AdoptionReport(all.as(AdoptionView.class), List.of("prod"), key -> true)
+                .after(Report.NOTHING, false);
+
+        assertThat(report.complaint()).startsWith("""
+                c, d reject it: size is no number
+                a, b need a restart: their bean pool takes url, user only at the start
+                warning: idle, max are hidden by the variable IDLE, the variable MAX on 2 nodes: a, b
+                the change is stored""");
+    }
+
+    @Test
     void shouldSayThatACopiedValueOnlyMayNeedARestart() {
         JsonObject all = JsonObject.parse("""
         {"applied":["orders-1"],"restarts":[{"node":"orders-1","namespace":"prod","key":"url","bean":"client (possibly)"}]}""");
 
-        Report report = new AdoptionReport(all.as(AdoptionView.class), List.of("prod")).after(Report.NOTHING, false);
+        Report report = new AdoptionReport(all.as(AdoptionView.class), List.of("prod"), key -> true)
+                .after(Report.NOTHING, false);
 
         assertThat(report.exitCode()).isZero();
         assertThat(report.complaint()).startsWith("orders-1 may need a restart for url");
@@ -123,9 +146,10 @@ final class WaitOptionTest {
         AdoptionReport adoption = new AdoptionReport(
                 JsonObject.parse("{\"applied\":[\"eu-1\"],\"vanished\":[\"us-1\",\"us-2\"]}")
                         .as(AdoptionView.class),
-                List.of());
-        AdoptionReport ofOlderNode =
-                new AdoptionReport(JsonObject.parse("{\"applied\":[\"eu-1\"]}").as(AdoptionView.class), List.of());
+                List.of(),
+                key -> true);
+        AdoptionReport ofOlderNode = new AdoptionReport(
+                JsonObject.parse("{\"applied\":[\"eu-1\"]}").as(AdoptionView.class), List.of(), key -> true);
 
         assertThat(adoption.after(Report.NOTHING, false).complaint()).contains("warning", "us-1, us-2");
         assertThat(adoption.after(Report.NOTHING, false).exitCode()).isZero();

@@ -5,6 +5,7 @@ import dev.confab.LayeredMap;
 import dev.confab.internal.local.BeanContainer;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.replica.Hider;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.Layers;
@@ -13,7 +14,10 @@ import dev.confab.watch.Delivery;
 import dev.confab.watch.Listener;
 import dev.confab.watch.Watch;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -158,6 +162,13 @@ final class Agent implements BeanContainer, AutoCloseable {
     @Override
     public Predicate<String> binds(String namespace) {
         return key -> files.stream().anyMatch(file -> file.binds(namespace, key));
+    }
+
+    @Override
+    public Map<String, Hider> hiders(String namespace, Collection<String> keys) {
+        Map<String, Hider> hiders = new HashMap<>();
+        files.forEach(file -> hiders.putAll(file.hiders(namespace, keys)));
+        return hiders;
     }
 
     /** Ends a command that runs. Its reload is made up for at the next start. */

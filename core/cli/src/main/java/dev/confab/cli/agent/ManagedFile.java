@@ -1,23 +1,27 @@
 package dev.confab.cli.agent;
 
+import dev.confab.internal.replica.Hider;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections;
 import dev.confab.internal.settings.BeanRejections.Failure;
+import dev.confab.internal.settings.HigherLayers;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file of the agent: its options, the content that it should have, and why it does not. Confined to one thread, but for {@link #binds}.
+ * One file of the agent: its options, the content that it should have, and why it does not. Confined to one thread, but for {@link #binds} and {@link #hiders}.
  */
 final class ManagedFile {
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
@@ -176,6 +180,18 @@ final class ManagedFile {
     boolean binds(String namespace, String key) {
         LayeredValues known = values;
         return known != null && known.namespaces().contains(namespace) && !known.isHidden(namespace, key) && reads(key);
+    }
+
+    /** Returns what hides those keys among this file's layers, if it reads them. */
+    Map<String, Hider> hiders(String namespace, Collection<String> keys) {
+        LayeredValues known = values;
+        return known == null
+                ? Map.of()
+                : HigherLayers.hiders(
+                        known.layers(),
+                        known.state(),
+                        namespace,
+                        keys.stream().filter(this::reads).toList());
     }
 
     private boolean reads(String key) {

@@ -5,26 +5,34 @@ import dev.confab.cli.Report;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.ApiLimits;
+import dev.confab.internal.api.message.HiddenView;
 import dev.confab.internal.api.message.NodeMessages.AdoptionView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.NameList;
 import dev.confab.internal.text.Passwords;
 import dev.confab.rollout.PendingRestarts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
-/** Which nodes applied or rejected a write. Each node is in exactly one of applied, rejecting, pending, silent and vanished. Immutable. */
-public record AdoptionReport(AdoptionView adoption, Collection<String> namespaces) {
+/**
+ * Which nodes applied or rejected a write. Each node is in exactly one of applied, rejecting, pending, silent and vanished. Immutable.
+ *
+ * @param isWritten whether the write has named a key. One that changed nothing waits for an earlier commit, which may have had more
+ */
+public record AdoptionReport(AdoptionView adoption, Collection<String> namespaces, Predicate<String> isWritten) {
     private static final Duration ASK_MAX = ApiLimits.ADOPTION_WAIT_MAX;
     private static final String TOO_OLD =
             "the change is stored, but this node cannot name vanished nodes; ask one of 0.4.0 or later\n";
 
     /** Waits until all nodes have applied or rejected what set the keys of the write, or the time is over. */
-    static AdoptionReport await(ClusterClient cluster, Written written, Duration atMost) {
+    static AdoptionReport await(ClusterClient cluster, Written written, Predicate<String> isWritten, Duration atMost) {
         ApiRequest question = ApiRequest.get("adoption");
         for (long revision : written.answer().setBy()) {
             question = question.with("revision", revision);
@@ -36,7 +44,7 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                     question.with("wait", Math.min(leftMillis, ASK_MAX.toMillis()) + "ms"), AdoptionView.class);
             if (leftMillis <= ASK_MAX.toMillis()
                     || (adoption.pending().isEmpty() && adoption.silent().isEmpty())) {
-                return new AdoptionReport(adoption, written.namespaces());
+                return new AdoptionReport(adoption, written.namespaces(), isWritten);
             }
         }
     }
@@ -55,7 +63,13 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
         int exitCode = isIncomplete && exitCode() == ExitCode.DONE ? ExitCode.NO_QUORUM : exitCode();
         return new Report(exitCode, write.text() + summary, write.complaint(), write.json())
                 .with(complaint(), Json.copyOf(adoption))
-                .with(isUnknown ? TOO_OLD : "", Json.object("restarts", restarts()));
+                .with(
+                        isUnknown ? TOO_OLD : "",
+                        Json.object(
+                                "restarts",
+                                restarts(),
+                                "hiddenKeys",
+                                adoption.hiddenKeys().map(known -> hiddenKeys())));
     }
 
     private Map<String, String> rejecting() {
@@ -68,6 +82,14 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                 .toList();
     }
 
+    private List<HiddenView> hiddenKeys() {
+        return adoption.hiddenKeys().orElse(List.of()).stream()
+                .filter(view -> namespaces.contains(view.namespace()))
+                .map(view -> view.only(isWritten))
+                .filter(view -> !view.keys().isEmpty())
+                .toList();
+    }
+
     private int exitCode() {
         if (!rejecting().isEmpty()) {
             return ExitCode.REFUSED;
@@ -77,8 +99,18 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
 
     private String complaint() {
         List<String> lines = new ArrayList<>();
-        rejecting().forEach((node, reason) -> lines.add(node + " rejects it: " + Passwords.masked(reason)));
-        restarts().forEach(key -> lines.add(describe(key)));
+        Map<String, List<String>> nodesByReason = new LinkedHashMap<>();
+        rejecting()
+                .forEach((node, reason) -> nodesByReason
+                        .computeIfAbsent(reason, first -> new ArrayList<>())
+                        .add(node));
+        nodesByReason.forEach((reason, nodes) -> lines.add(NameList.of(nodes)
+                + (nodes.size() == 1 ? " rejects it: " : " reject it: ")
+                + Passwords.masked(reason)));
+        lines.addAll(RestartLines.of(restarts().stream()
+                .filter(key -> key.mayHelp() || !isHidden(key))
+                .toList()));
+        HiddenView.warnings(hiddenKeys()).forEach(warning -> lines.add("warning: " + warning));
         addNodes(lines, "not applied yet by ", adoption.pending());
         addNodes(lines, "no answer from ", adoption.silent());
         addNodes(
@@ -94,14 +126,12 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
         return Escapes.lines(lines.stream());
     }
 
-    private static String describe(PendingRestarts.Key key) {
-        if (key.isCertain()) {
-            return key.node() + " needs a restart: its bean " + key.bean() + " takes " + key.key()
-                    + " only at the start";
-        }
-        return key.mayHelp()
-                ? key.node() + " may need a restart for " + key.key() + ": copied by the bean " + key.bean()
-                : "warning: " + key.node() + " does not take " + key.key() + ": " + key.bean();
+    /** Quarkus reports such a key among the restarts too. */
+    private boolean isHidden(PendingRestarts.Key key) {
+        return adoption.hiddenKeys().orElse(List.of()).stream()
+                .anyMatch(view -> view.namespace().equals(key.namespace())
+                        && view.keys().containsKey(key.key())
+                        && view.nodes().contains(key.node()));
     }
 
     private static void addNodes(List<String> lines, String words, Collection<String> nodes) {

@@ -107,6 +107,11 @@ public final class PutCommand extends NamespaceWriteCommand {
                 : schedule(cluster, write, filter);
     }
 
+    @Override
+    protected boolean writes(String other) {
+        return other.equals(key);
+    }
+
     private Report schedule(ClusterClient cluster, ApiRequest write, WarningFilter filter) {
         List<String> aborted = RolloutNotices.ofDryRun(cluster.dryRun(write)).abortedIds();
         Report scheduled =

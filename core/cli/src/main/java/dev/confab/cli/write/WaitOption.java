@@ -11,6 +11,7 @@ import dev.confab.internal.api.Problem;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Stack;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IParameterPreprocessor;
@@ -77,14 +78,15 @@ public final class WaitOption {
     }
 
     /** Reports a write; with {@code --wait}, also what the nodes made of it. */
-    Report report(ClusterClient cluster, Written written) {
+    Report report(ClusterClient cluster, Written written, Predicate<String> isWritten) {
         Duration time = time();
         return time == null || written.answer().setBy().isEmpty()
                 ? written.report()
                 : after(
                         cluster.program(),
                         written.report(),
-                        rest -> AdoptionReport.await(cluster, written, time).after(rest, failsOnVanished));
+                        rest -> AdoptionReport.await(cluster, written, isWritten, time)
+                                .after(rest, failsOnVanished));
     }
 
     /** Reports a write that asked for that step of a rollout; with {@code --wait}, also what its nodes made of the candidates. */

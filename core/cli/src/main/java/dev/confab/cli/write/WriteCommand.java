@@ -25,7 +25,12 @@ public abstract class WriteCommand extends ClusterCommand {
 
     /** Reports a write; with {@code --wait}, also what the nodes made of it. */
     protected final Report report(ClusterClient cluster, Written written) {
-        return wait.report(cluster, written);
+        return wait.report(cluster, written, this::writes);
+    }
+
+    /** Whether the command names that key, as far as its arguments show. */
+    protected boolean writes(String key) {
+        return true;
     }
 
     protected final Report startRollout(ClusterClient cluster, ApiRequest start) {

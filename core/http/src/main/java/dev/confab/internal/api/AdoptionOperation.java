@@ -49,6 +49,7 @@ final class AdoptionOperation {
         pending.removeAll(rejecting.keySet());
         silent.removeIf(node -> rejecting.containsKey(node) || pending.contains(node));
         applied.removeIf(node -> rejecting.containsKey(node) || pending.contains(node) || silent.contains(node));
+        call.refresh(); // this node may have got the revisions only during the wait
         vanished.addAll(call.confab().vanishedNodes());
         List.of(applied, rejecting.keySet(), pending, silent).forEach(vanished::removeAll);
         return new AdoptionView(
@@ -59,7 +60,8 @@ final class AdoptionOperation {
                 Optional.of(List.copyOf(vanished)),
                 call.confab().pendingRestarts().join().keys().stream()
                         .filter(key -> call.mayRead(key.namespace()))
-                        .toList());
+                        .toList(),
+                Optional.of(HiddenKeyViews.ofRevisions(call, Set.copyOf(revisions(call)))));
     }
 
     /** A node answers for an older revision at once, maybe with a rejection that the newest is about to end. So it is asked again after that. */

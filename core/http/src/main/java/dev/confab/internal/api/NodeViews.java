@@ -77,8 +77,10 @@ record NodeViews(Status own, ClusterReport cluster, PendingRestarts restarts) {
                 "believes every member, not only the voters; it needs 0.3.0 and Tls.voters(...)",
                 new TreeSet<>(unprotected));
         for (PendingRestarts.Key key : restarts.keys()) {
-            String text =
-                    key.key() + " of " + key.namespace() + (key.isCertain() ? " needs" : " may need") + " a restart";
+            String state = key.mayHelp()
+                    ? (key.isCertain() ? " needs" : " may need") + " a restart"
+                    : " has no effect: " + key.bean();
+            String text = key.key() + " of " + key.namespace() + state;
             nodes.computeIfAbsent(text, any -> new TreeSet<>()).add(key.node());
         }
         return nodes.entrySet().stream()

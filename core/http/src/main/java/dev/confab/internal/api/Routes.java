@@ -38,6 +38,7 @@ final class Routes {
             Route.json("GET /v1/tree", "in after", BLOCKING, TreeOperations::children),
             Route.json("GET /v1/comparisons", "from to start", BLOCKING, TreeOperations::compare),
             Route.json("GET /v1/entries/{namespace}", "filter after", BLOCKING, EntryOperations::entries),
+            Route.json("GET /v1/hidden-keys/{namespace}", "", BLOCKING, HiddenKeyViews::ofNamespace),
             Route.json("GET /v1/usage/{namespace}", "filter after", BLOCKING, EntryOperations::usage),
             Route.json("POST /v1/texts/{namespace}", "", QUESTION, TextOperations::render),
             Route.json("POST /v1/text-changes", "", QUESTION, TextOperations::changes),

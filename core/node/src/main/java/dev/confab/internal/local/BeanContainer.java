@@ -1,7 +1,10 @@
 package dev.confab.internal.local;
 
+import dev.confab.internal.replica.Hider;
 import dev.confab.internal.state.rollout.RestartMark;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -44,6 +47,11 @@ public interface BeanContainer {
 
     /** Returns a test of whether a change of a key in that namespace reaches a bean, now or at the next start. */
     Predicate<String> binds(String namespace);
+
+    /** Returns what hides those keys of that namespace, as far as the node cannot see it from the layers. They need not be stored. */
+    default Map<String, Hider> hiders(String namespace, Collection<String> keys) {
+        return Map.of();
+    }
 
     default List<PendingRestart> pendingRestarts() {
         return List.of();

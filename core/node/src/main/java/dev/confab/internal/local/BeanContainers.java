@@ -1,8 +1,12 @@
 package dev.confab.internal.local;
 
+import dev.confab.internal.replica.Hider;
 import dev.confab.watch.Subscription;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
@@ -53,6 +57,13 @@ public final class BeanContainers implements BeanContainer {
     @Override
     public Predicate<String> binds(String namespace) {
         return containers.stream().map(each -> each.binds(namespace)).reduce(key -> false, Predicate::or);
+    }
+
+    @Override
+    public Map<String, Hider> hiders(String namespace, Collection<String> keys) {
+        Map<String, Hider> hiders = new HashMap<>();
+        containers.forEach(each -> each.hiders(namespace, keys).forEach(hiders::putIfAbsent));
+        return hiders;
     }
 
     @Override

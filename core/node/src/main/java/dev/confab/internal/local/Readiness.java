@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -60,6 +61,11 @@ public final class Readiness {
 
     public void ready() {
         first.complete(null);
+    }
+
+    /** Runs the action once the node is ready; never if it fails or is closed before. */
+    public void whenReady(Runnable action, Executor executor) {
+        var unused = first.thenRunAsync(action, executor);
     }
 
     /** Says that the node was closed before. */

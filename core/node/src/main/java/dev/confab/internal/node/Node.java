@@ -86,6 +86,7 @@ public final class Node implements AutoCloseable {
     private final NodeProblems problems;
     private final LeaderChanges leaderChanges;
     private final Surveys surveys;
+    private final OverrideLog overrideLog;
     private final WarmUp warmUp;
     private final List<Steppable> parts;
     private boolean isClosed;
@@ -140,6 +141,7 @@ public final class Node implements AutoCloseable {
         HealthSurvey health = new HealthSurvey(
                 context, network.survey, rejectingNodes, healthAnswers(name, problems, settings, cluster));
         this.surveys = new Surveys(context, reads, network.survey, rollouts, health);
+        this.overrideLog = new OverrideLog(reads, readiness, threads.checks());
         this.warmUp = WarmUp.of(options, local.replica(), nodeHealth::connection);
         this.parts = List.of(
                 network.gossip,
@@ -331,6 +333,10 @@ public final class Node implements AutoCloseable {
     }
 
     /** What can be asked of all nodes. */
+    public OverrideLog overrideLog() {
+        return overrideLog;
+    }
+
     public Surveys surveys() {
         return surveys;
     }

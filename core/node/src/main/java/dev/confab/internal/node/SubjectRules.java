@@ -15,6 +15,7 @@ final class SubjectRules {
             case "gossip.membership", "gossip.formation", "gossip.broadcast" -> SubjectRule.AMONG_MEMBERS;
             // What a node says of itself, and hints that are checked.
             case "gossip.voters",
+                    "keys.hidden",
                     "namespace.usage",
                     "node.copy",
                     "node.head",

@@ -7,6 +7,7 @@ import dev.confab.internal.rollout.Forecast;
 import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.usage.AdoptionSurvey;
+import dev.confab.internal.usage.HidingSurvey;
 import dev.confab.internal.usage.RestartSurvey;
 import dev.confab.internal.usage.UsageSurvey;
 import dev.confab.internal.voters.NodeContext;
@@ -18,6 +19,9 @@ import dev.confab.rollout.RolloutStatus;
 import dev.confab.rollout.Usage;
 import dev.confab.runtime.ClusterReport;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -34,6 +38,7 @@ public final class Surveys {
     private final AdoptionSurvey adoption;
     private final UsageSurvey usage;
     private final RestartSurvey restarts;
+    private final HidingSurvey hiding;
     private final SealingSurvey sealing;
     private final HealthSurvey health;
     private final CopySurvey copies;
@@ -46,6 +51,7 @@ public final class Surveys {
         this.adoption = new AdoptionSurvey(context, reads, survey, rollouts::hasTold);
         this.usage = new UsageSurvey(context, reads, survey);
         this.restarts = new RestartSurvey(context, reads.beans(), survey);
+        this.hiding = new HidingSurvey(context, reads, survey);
         this.sealing = new SealingSurvey(context.gossip(), survey, reads.keyring());
         this.health = health;
         this.copies = new CopySurvey(context, survey);
@@ -62,6 +68,15 @@ public final class Surveys {
 
     public CompletableFuture<PendingRestarts> pendingRestarts() {
         return onLoop(restarts::ask);
+    }
+
+    /** Takes keys by their namespaces. */
+    public CompletableFuture<List<HidingSurvey.Finding>> hiddenKeys(Map<String, ? extends Collection<String>> keys) {
+        if (keys.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        byte[] question = HidingSurvey.question(keys);
+        return onLoop(() -> hiding.ask(question));
     }
 
     public CompletableFuture<SealingSurvey.Result> sealing(String prefix, String keyId) {

@@ -6,11 +6,13 @@ import dev.confab.internal.framework.RestartKeys;
 import dev.confab.internal.local.BeanContainer;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.replica.Hider;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.settings.BeanRejections;
 import dev.confab.internal.state.rollout.RestartMark;
+import dev.confab.internal.usage.HiddenKeys;
 import dev.confab.quarkus.PropertiesChangedEvent;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.Watch;
@@ -19,6 +21,7 @@ import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.DefaultValuesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +70,7 @@ final class Application implements BeanContainer {
     private Offer offer;
     private volatile Verdict verdict = Verdict.NONE;
     private volatile List<PendingRestart> restarts = List.of();
+    private volatile Map<String, Hider> hiders = Map.of();
     private volatile Phase phase = Phase.STARTING;
 
     /** @param buildDefaults see {@link FixedKeys} */
@@ -121,6 +125,7 @@ final class Application implements BeanContainer {
     /** Begins to take changes. The observers get a listener of their own, so that they delay no update. */
     synchronized void follow(SmallRyeConfig config, Consumer<PropertiesChangedEvent> observers) {
         report(config);
+        HiddenKeys.log(NodeStarter.LOG, hiders);
         listen(() -> update(config));
         listen(() -> takeEvent(config).ifPresent(observers));
         update(config);
@@ -217,6 +222,7 @@ final class Application implements BeanContainer {
                         (key, reason) -> keys.computeIfAbsent(RestartMark.withoutEffect(reason), any -> new TreeSet<>())
                                 .add(key));
         restarts = restartKeys.update(keys, offer.values());
+        hiders = Hiders.find(sources, offer, verdict.accepted());
     }
 
     /** The groups that the application looks up. */
@@ -242,6 +248,18 @@ final class Application implements BeanContainer {
                             && fixedKeys.reason(name).isEmpty()
                     : read.contains(group) && present.rank() >= names.rank(layer, key);
         };
+    }
+
+    /** Only for stored keys. The node itself knows those that a higher layer has too. */
+    @Override
+    public Map<String, Hider> hiders(String namespace, Collection<String> keys) {
+        Map<String, Hider> all = hiders;
+        LayeredValues values = view.present();
+        return keys.stream()
+                .filter(key -> all.containsKey(key) && layers.namespaces().contains(namespace))
+                .filter(key -> all.get(key).kind().isOutsideConfab()
+                        || values.layerOf(key) == layers.namespaces().indexOf(namespace))
+                .collect(Collectors.toMap(key -> key, all::get, (one, same) -> one));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.confab.internal.quarkus;
 
+import dev.confab.internal.replica.Hider;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.text.Passwords;
 import io.smallrye.config.ConfigValue;
@@ -62,8 +63,8 @@ final class IneffectiveKeys {
     /** Files often have a key with and without a profile, so only a later change of the weaker one is a surprise. */
     private void addHidden() {
         offer.hidden().forEach((key, winner) -> {
-            if (isChanged(key) && revision(key) > revision(winner)) {
-                reasons.put(key, "the key " + winner + " hides it");
+            if (winner.kind() == Hider.Kind.KEY && isChanged(key) && revision(key) > revision(winner.name())) {
+                reasons.put(key, winner + " hides it");
             }
         });
     }

@@ -1,6 +1,7 @@
 package dev.confab.internal.quarkus;
 
 import dev.confab.internal.quarkus.Snapshot.Group;
+import dev.confab.internal.replica.Hider;
 import dev.confab.internal.replica.LayeredValues;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ final class Offer {
     private final PropertyNames names;
     private final Map<String, Group> groups = new HashMap<>();
     private final List<Property> fixed = new ArrayList<>();
-    private final Map<String, String> hidden = new HashMap<>();
+    private final Map<String, Hider> hidden = new HashMap<>();
 
     Offer(LayeredValues values, PropertyNames names, FixedKeys fixedKeys) {
         this.values = values;
@@ -61,8 +62,8 @@ final class Offer {
         return fixed;
     }
 
-    /** Maps each hidden key to the key of the same layer that hides it. */
-    Map<String, String> hidden() {
+    /** Maps each key that loses to another name of its property to that key, or to its layer if that is a higher one. */
+    Map<String, Hider> hidden() {
         return hidden;
     }
 
@@ -91,8 +92,10 @@ final class Offer {
                         PropertyNames.unquoted(property.name()),
                         winners.values().iterator().next())
                 .key();
-        if (!winner.equals(property.key()) && values.layerOf(winner) == values.layerOf(property.key())) {
-            hidden.put(property.key(), winner);
+        if (values.layerOf(winner) != values.layerOf(property.key())) {
+            hidden.put(property.key(), new Hider(Hider.Kind.LAYER, values.layerNameOf(winner)));
+        } else if (!winner.equals(property.key())) {
+            hidden.put(property.key(), new Hider(Hider.Kind.KEY, winner));
         }
     }
 

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.format.ConfigFormat;
+import dev.confab.internal.replica.Hider;
 import dev.confab.sealing.SealKey;
 import io.smallrye.config.SmallRyeConfig;
 import java.nio.charset.StandardCharsets;
@@ -95,6 +96,25 @@ final class ApplicationTest {
                 .accepts("checkout.timeout", "checkout.limits.new")
                 .rejects("%dev.checkout.timeout", "checkout.other", "pool.idle");
         assertThat(shop.application.binds(SHARED)).rejects("%prod.checkout.timeout");
+    }
+
+    @Test
+    void shouldNameWhatHidesAKey() {
+        List<String> keys = List.of("pool.idle", "checkout.timeout", "checkout.retries", "batch");
+        keys.forEach(key -> shop.put(SHARED, key, "2"));
+        shop.put(SHARED, "%prod.checkout.timeout", "3");
+        shop.put(OWN, "%prod.checkout.retries", "4");
+
+        assertThat(shop.application.hiders(SHARED, keys))
+                .containsOnly(
+                        Map.entry(
+                                "pool.idle",
+                                new Hider(Hider.Kind.PROPERTY_SOURCE, "PropertiesConfigSource[source=environment]")),
+                        Map.entry("checkout.timeout", new Hider(Hider.Kind.KEY, "%prod.checkout.timeout")),
+                        Map.entry("checkout.retries", new Hider(Hider.Kind.LAYER, OWN)));
+        assertThat(shop.application.hiders(OWN, List.of("checkout.retries", "checkout.timeout")))
+                .isEmpty();
+        assertThat(shop.application.hiders("other", keys)).isEmpty();
     }
 
     @Test

@@ -110,6 +110,10 @@ public final class LayeredValues {
         return state;
     }
 
+    public Layers layers() {
+        return layers;
+    }
+
     /** The namespaces that lie over each other, the highest first. */
     public List<String> namespaces() {
         return layers.namespaces();
@@ -269,11 +273,12 @@ public final class LayeredValues {
         return value;
     }
 
-    /** Whether a layer above that namespace has the key. */
+    /** Whether a layer above that namespace has the key, or replaces its list. */
     public boolean isHidden(String namespace, String key) {
         String counting = counting(key);
-        return counting != null
-                && layerOf(counting) < layers.overrides().size() + namespaces().indexOf(namespace);
+        return counting == null
+                ? namespaces().contains(namespace) && state.namespace(namespace).value(key) != null
+                : layerOf(counting) < layers.overrides().size() + namespaces().indexOf(namespace);
     }
 
     /** Whether a layer has environment variables. */

@@ -106,6 +106,16 @@ public final class LayeredViews implements ReplicaObserver {
         return view;
     }
 
+    /** The layers of the views that somebody refers to, if they have that namespace. */
+    public List<Layers> over(String namespace) {
+        synchronized (lock) {
+            forgetGone();
+            return known.keySet().stream()
+                    .filter(layers -> layers.namespaces().contains(namespace))
+                    .toList();
+        }
+    }
+
     /** Makes the values of a view that rests, and keeps them up to date from now on. */
     LayeredValues wake(LayeredView view) {
         for (int i = 0; i < TRIES_APART; i++) {

@@ -11,10 +11,17 @@ public final class LocalLayer {
 
     private final Map<String, String> values;
     private final boolean areVariables;
+    private final Map<String, Hider> origins;
     private final Namespace namespace;
 
     /** @param areVariables whether they are environment variables, which name keys less exactly and may be there without a value */
     public LocalLayer(Map<String, String> values, boolean areVariables) {
+        this(values, areVariables, Map.of());
+    }
+
+    /** @param origins the variable or system property from which a key comes; no part of its equality */
+    public LocalLayer(Map<String, String> values, boolean areVariables, Map<String, Hider> origins) {
+        this.origins = Map.copyOf(origins);
         this.values = Map.copyOf(values);
         this.areVariables = areVariables;
         Map<String, VersionedValue> unversioned = new HashMap<>();
@@ -24,6 +31,11 @@ public final class LocalLayer {
 
     public boolean areVariables() {
         return areVariables;
+    }
+
+    /** Names one of its keys as the user has set it. */
+    public Hider originOf(String key) {
+        return origins.getOrDefault(key, new Hider(Hider.Kind.OVERRIDE, key));
     }
 
     /** Its keys and values; no commit wrote them, so they have no version. */

@@ -29,7 +29,10 @@ public interface NodeMessages {
             List<String> pending,
             List<String> silent,
             Optional<List<String>> vanished,
-            List<PendingRestarts.Key> restarts) {}
+            List<PendingRestarts.Key> restarts,
+            Optional<List<HiddenView>> hiddenKeys) {}
+
+    record HiddenKeysView(List<HiddenView> hiddenKeys) {}
 
     record StatusView(
             long revision,

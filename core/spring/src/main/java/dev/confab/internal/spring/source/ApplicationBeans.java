@@ -3,6 +3,7 @@ package dev.confab.internal.spring.source;
 import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.local.BeanContainer;
 import dev.confab.internal.node.Node;
+import dev.confab.internal.replica.Hider;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.Layers;
@@ -13,6 +14,7 @@ import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +45,18 @@ public final class ApplicationBeans implements BeanContainer {
     private volatile boolean isAcceptingTraffic;
 
     /** One application context after a change. Immutable. */
-    public record Context(List<PropertyReader> readers, PropertySnapshot properties, List<PendingRestart> restarts) {}
+    public record Context(List<PropertyReader> readers, PropertySnapshot properties, List<PendingRestart> restarts) {
+
+        public HiddenProperties hidden() {
+            return new HiddenProperties(readers, properties);
+        }
+
+        Predicate<String> binds() {
+            HiddenProperties hidden = hidden();
+            return PropertyReader.reaches(readers.stream(), properties)
+                    .and(key -> hidden.hiderOf(key).isEmpty());
+        }
+    }
 
     public ApplicationBeans(Node node, List<String> namespaces) {
         this.node = node;
@@ -83,9 +96,18 @@ public final class ApplicationBeans implements BeanContainer {
             return key -> false;
         }
         return contexts.values().stream()
-                .map(context -> PropertyReader.reaches(context.readers().stream(), context.properties()))
+                .map(Context::binds)
                 .reduce(key -> false, Predicate::or)
                 .and(key -> !values.isHidden(namespace, key));
+    }
+
+    @Override
+    public Map<String, Hider> hiders(String namespace, Collection<String> keys) {
+        Map<String, Hider> hiders = new HashMap<>();
+        if (view.layers().namespaces().contains(namespace)) {
+            contexts.values().forEach(context -> hiders.putAll(context.hidden().among(keys)));
+        }
+        return hiders;
     }
 
     @Override

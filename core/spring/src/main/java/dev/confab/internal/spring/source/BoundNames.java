@@ -9,12 +9,15 @@ import java.lang.reflect.Parameter;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindConstructorProvider;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.DefaultParameterNameDiscoverer;
@@ -86,6 +89,26 @@ public final class BoundNames implements PropertyReader {
             }
         }
         return at;
+    }
+
+    /** Returns the name by which Spring Boot asks for that property, with dashes between the words of each member. */
+    Optional<ConfigurationPropertyName> spellingOf(ConfigurationPropertyName name) {
+        if (typeOf(name) == null) {
+            return Optional.empty();
+        }
+        ConfigurationPropertyName spelling = prefix;
+        ResolvableType owner = ResolvableType.forClass(type);
+        for (int i = prefix.getNumberOfElements(); i < name.getNumberOfElements(); i++) {
+            ConfigurationPropertyName element = name.chop(i + 1).subName(i);
+            spelling = spelling.append(members.getOrDefault(owner, Map.of()).keySet().stream()
+                    .filter(element::equals)
+                    .findFirst()
+                    .map(member -> member.getLastElement(ConfigurationPropertyName.Form.ORIGINAL))
+                    .map(member -> ChangedProperties.nameOf(DataObjectPropertyName.toDashedForm(member)))
+                    .orElse(element));
+            owner = Objects.requireNonNullElse(typeOf(name.chop(i + 1)), ANY);
+        }
+        return Optional.of(spelling);
     }
 
     /** The instance of an abstract type has more properties than that. */

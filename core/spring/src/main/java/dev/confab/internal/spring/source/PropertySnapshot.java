@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -38,6 +39,7 @@ public final class PropertySnapshot {
     private final Map<String, String> ofConfab = new LinkedHashMap<>();
     private final Map<ConfigurationPropertyName, Set<ConfigurationPropertyName>> referrers = new HashMap<>();
     private final Set<ConfigurationPropertyName> aboveConfab = new HashSet<>();
+    private final Map<PropertySource<?>, String[]> keysAbove = new LinkedHashMap<>();
     private final Set<ConfigurationPropertyName> variables = new HashSet<>();
     private final Map<ConfigurationPropertyName, Elements> lists = new HashMap<>();
     private final Set<ConfigurationPropertyName> withFirstItem = new HashSet<>();
@@ -54,7 +56,11 @@ public final class PropertySnapshot {
         for (PropertySource<?> source : sources) {
             boolean isConfab = source.getName().equals(ConfabPropertySource.NAME);
             isAbove &= !isConfab;
-            for (String key : keys(source)) {
+            String[] keys = keys(source);
+            if (isAbove && keys.length > 0) {
+                keysAbove.put(source, keys);
+            }
+            for (String key : keys) {
                 String text = seen.add(key) ? read(source, key) : null;
                 if (text == null) {
                     continue;
@@ -167,6 +173,18 @@ public final class PropertySnapshot {
         return aboveConfab.contains(whole) || aboveConfab.contains(orVariable(whole));
     }
 
+    /** The sources above Confab that list their keys, the highest first. */
+    List<HigherSource> higherSources() {
+        return keysAbove.entrySet().stream()
+                .map(source -> new HigherSource(source.getKey(), source.getValue()))
+                .toList();
+    }
+
+    /** The names of the placeholders in the text, as they are written. */
+    static Stream<String> placeholdersIn(String text) {
+        return PLACEHOLDER.matcher(text).results().map(found -> found.group(1));
+    }
+
     /** Whether that property has a value, or one below it has. */
     public boolean has(ConfigurationPropertyName name) {
         return text(name) != null || texts.keySet().stream().anyMatch(name::isAncestorOf);
@@ -264,7 +282,7 @@ public final class PropertySnapshot {
         return variables.contains(dotted) ? dotted : name;
     }
 
-    private static ConfigurationPropertyName withoutIndex(ConfigurationPropertyName name) {
+    static ConfigurationPropertyName withoutIndex(ConfigurationPropertyName name) {
         for (int i = 1; i < name.getNumberOfElements(); i++) {
             if (name.isNumericIndex(i)
                     || name.getElement(i, ConfigurationPropertyName.Form.UNIFORM)

@@ -14,6 +14,7 @@ import dev.confab.internal.spring.source.PropertySnapshot;
 import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.spring.source.ValueExpression;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.usage.HiddenKeys;
 import dev.confab.spring.Live;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -131,6 +132,10 @@ public final class PropertyUpdates
         publish(running);
         if (isOwn) {
             start = null;
+            HiddenKeys.log(
+                    LOG,
+                    source.beans()
+                            .hiders(values.namespaces().get(0), values.values().keys()));
             missed.addAll(running.snapshot().keysChangedSince(running.beans().properties()));
             if (!missed.isEmpty()) {
                 onChange(Set.of());

@@ -1,0 +1,44 @@
+// Words for the keys that a node has not taken: those that are hidden, and those that wait for a restart.
+import { count } from '../ui.js';
+
+const NAMES_MAX = 5;
+
+/** @param {string[]} all */
+function names(all) {
+    const sorted = [...new Set(all)].sort();
+    return sorted.slice(0, NAMES_MAX).join(', ') + (sorted.length > NAMES_MAX ? ` and ${sorted.length - NAMES_MAX} more` : '');
+}
+
+/** @param {string} cause @param {string} name */
+export function hider(cause, name) {
+    return name ? `the ${cause} ${name}` : 'a layer that you may not read';
+}
+
+/** Returns one sentence for each cause. @param {Api['Hidden'][]} hidden */
+export function hiddenWarnings(hidden) {
+    return [...new Set(hidden.map(({ cause }) => cause))].map((cause) => {
+        const own = hidden.filter((each) => each.cause === cause);
+        const keys = [...new Set(own.flatMap((each) => Object.keys(each.keys)))];
+        const hiders = own.flatMap((each) => Object.values(each.keys).map((name) => hider(cause, name)));
+        const nodes = new Set(own.flatMap((each) => each.nodes));
+        return `${names(keys)} ${keys.length === 1 ? 'is' : 'are'} hidden by ${names(hiders)} on ${count(nodes.size, 'node')}: ${names([...nodes])}.`;
+    });
+}
+
+/** By the marks of `RestartMark`. @param {string} bean */
+export function restartState(bean) {
+    if (!mayHelp(bean)) {
+        return 'does not take it';
+    }
+    return bean.endsWith(' (possibly)') ? 'may need a restart' : 'needs a restart';
+}
+
+/** @param {string} bean */
+export function mayHelp(bean) {
+    return !bean.endsWith(' (a restart does not help)');
+}
+
+/** Quarkus reports a hidden key among the restarts too. @param {Api['Hidden'][]} hidden @param {string} node @param {Api['Restart']} restart */
+export function isAmongHidden(hidden, node, { namespace, key, bean }) {
+    return !mayHelp(bean) && hidden.some((each) => each.namespace === namespace && Object.hasOwn(each.keys, key) && each.nodes.includes(node));
+}

@@ -1,0 +1,105 @@
+package dev.confab.internal.api;
+
+import dev.confab.internal.api.message.HiddenView;
+import dev.confab.internal.api.message.NodeMessages.HiddenKeysView;
+import dev.confab.internal.replica.Hider;
+import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.usage.HidingSurvey.Finding;
+import dev.confab.internal.usage.HidingSurvey.HiddenKey;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Asks all nodes which keys they hide, and gives the answer without what the caller may not read. */
+final class HiddenKeyViews {
+
+    private record Group(String namespace, Hider.Kind cause, List<String> nodes) {}
+
+    private HiddenKeyViews() {}
+
+    static Record ofNamespace(Call call) {
+        String namespace = call.readableNamespace();
+        call.reserveEntries(call.state().namespace(namespace).size());
+        return new HiddenKeysView(
+                of(call, Map.of(namespace, call.state().namespace(namespace).keys())));
+    }
+
+    /** For the keys whose last change was one of those commits. */
+    static List<HiddenView> ofRevisions(Call call, Set<Long> revisions) {
+        long oldest = Collections.min(revisions);
+        Map<String, Set<String>> keys = new TreeMap<>();
+        for (String name : call.state().namespaceNames()) {
+            Namespace namespace = call.state().namespace(name);
+            if (namespace.revision() >= oldest && !SystemNamespaces.isReserved(name) && call.mayRead(name)) {
+                keys.put(name, changedBy(revisions, namespace));
+            }
+        }
+        keys.values().removeIf(Set::isEmpty);
+        return of(call, keys);
+    }
+
+    private static Set<String> changedBy(Set<Long> revisions, Namespace namespace) {
+        Set<String> keys = new TreeSet<>();
+        namespace.forEach((key, value) -> {
+            if (revisions.contains(value.revision())) {
+                keys.add(key);
+            }
+        });
+        namespace.tombstones().forEach((key, removal) -> {
+            if (revisions.contains(removal.revision())) {
+                keys.add(key);
+            }
+        });
+        return keys;
+    }
+
+    /** For keys by their namespaces, which the caller may read. */
+    static List<HiddenView> of(Call call, Map<String, ? extends Collection<String>> keys) {
+        Map<Group, Map<String, String>> groups = new HashMap<>();
+        nodesByKey(call, call.node().surveys().hiddenKeys(keys).join())
+                .forEach((key, nodes) -> groups.computeIfAbsent(
+                                new Group(key.namespace(), key.by().kind(), nodes), first -> new TreeMap<>())
+                        .put(key.key(), key.by().name()));
+        List<HiddenView> views = new ArrayList<>();
+        groups.forEach((group, names) ->
+                views.add(new HiddenView(group.namespace(), group.cause().words(), names, group.nodes())));
+        views.sort(Comparator.comparing(HiddenView::namespace)
+                .thenComparing(HiddenView::cause)
+                .thenComparing(view -> view.nodes().toString()));
+        return views;
+    }
+
+    private static Map<HiddenKey, List<String>> nodesByKey(Call call, List<Finding> findings) {
+        Map<HiddenKey, List<String>> nodesByKey = new HashMap<>();
+        for (Finding finding : findings) {
+            call.reserveEntries(finding.keys().size());
+            Map<List<String>, List<String>> unions =
+                    new HashMap<>(); // shared, or memory would grow with keys times nodes
+            for (HiddenKey key : finding.keys()) {
+                nodesByKey.compute(
+                        readable(call, key),
+                        (same, known) -> unions.computeIfAbsent(
+                                known == null ? List.of() : known,
+                                before -> Stream.concat(before.stream(), finding.nodes().stream())
+                                        .sorted()
+                                        .toList()));
+            }
+        }
+        return nodesByKey;
+    }
+
+    private static HiddenKey readable(Call call, HiddenKey key) {
+        return key.by().kind() == Hider.Kind.LAYER && !call.mayRead(key.by().name())
+                ? new HiddenKey(key.namespace(), key.key(), new Hider(Hider.Kind.LAYER, ""))
+                : key;
+    }
+}

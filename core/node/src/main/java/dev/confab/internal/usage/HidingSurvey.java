@@ -1,0 +1,132 @@
+package dev.confab.internal.usage;
+
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.gossip.wire.WireReader;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.replica.Hider;
+import dev.confab.internal.voters.NodeContext;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Finds out on which nodes some keys are hidden, by one question to each node. Confined to the node loop. */
+public final class HidingSurvey {
+
+    /** The length of all keys of one question. Further keys are not examined. */
+    static final int QUESTION_CHARS_MAX = 256 * 1024;
+
+    private static final String SUBJECT = "keys.hidden";
+
+    private final NodeContext context;
+    private final Survey survey;
+
+    public record HiddenKey(String namespace, String key, Hider by) {}
+
+    /** The answer that all those nodes gave. As a rule, the nodes of one application give the same. */
+    public record Finding(List<HiddenKey> keys, Set<String> nodes) {}
+
+    /** Also answers other nodes. */
+    public HidingSurvey(NodeContext context, ReadPath reads, Survey survey) {
+        this.context = context;
+        this.survey = survey;
+        survey.answer(SUBJECT, question -> {
+            int max = question.remaining();
+            List<Keys> asked = question.readList(max, () -> Keys.read(question, max));
+            return CompletableFuture.supplyAsync(
+                    () -> answer(reads, asked), context.threads().checks());
+        });
+    }
+
+    private record Keys(String namespace, List<String> names) {
+
+        static Keys read(WireReader reader, int max) {
+            return new Keys(reader.readString(max), reader.readList(max, () -> reader.readString(max)));
+        }
+
+        void write(WireWriter writer) {
+            writer.writeString(namespace).writeList(names, WireWriter::writeString);
+        }
+    }
+
+    /** Returns the question for those keys, by namespace. On any thread. */
+    public static byte[] question(Map<String, ? extends Collection<String>> keysByNamespace) {
+        List<Keys> asked = new ArrayList<>();
+        int charsLeft = QUESTION_CHARS_MAX;
+        for (var keys : keysByNamespace.entrySet()) {
+            List<String> names = new ArrayList<>();
+            charsLeft -= keys.getKey().length();
+            for (String key : keys.getValue()) {
+                charsLeft -= key.length();
+                if (charsLeft < 0) {
+                    break;
+                }
+                names.add(key);
+            }
+            if (!names.isEmpty()) {
+                asked.add(new Keys(keys.getKey(), names));
+            }
+        }
+        WireWriter writer = WireWriter.create().writeCount(asked.size());
+        asked.forEach(keys -> keys.write(writer));
+        return writer.toBytes();
+    }
+
+    /** Leaves out the nodes that do not answer, or whose release does not know the question. */
+    public CompletableFuture<List<Finding>> ask(byte[] question) {
+        Map<ByteBuffer, Finding> byAnswer = new HashMap<>();
+        return survey.ask(
+                        context.gossip().applications(),
+                        SUBJECT,
+                        question,
+                        (node, answer) -> byAnswer.computeIfAbsent(
+                                        ByteBuffer.wrap(answer), first -> new Finding(decode(answer), new HashSet<>()))
+                                .nodes()
+                                .add(node.name()))
+                .thenApply(outdated -> List.copyOf(byAnswer.values()));
+    }
+
+    /** Sorted, so that nodes which hide the same give the same bytes. */
+    private static byte[] answer(ReadPath reads, List<Keys> asked) {
+        List<HiddenKey> hidden = new ArrayList<>();
+        for (Keys keys : asked) {
+            new TreeMap<>(HiddenKeys.of(reads, keys.namespace(), keys.names()))
+                    .forEach((key, by) -> hidden.add(new HiddenKey(keys.namespace(), key, by)));
+        }
+        return WireWriter.create()
+                .writeList(
+                        hidden,
+                        (writer, one) -> writer.writeString(one.namespace())
+                                .writeString(one.key())
+                                .writeString(one.by().kind().name())
+                                .writeString(one.by().name()))
+                .toBytes();
+    }
+
+    private static List<HiddenKey> decode(byte[] answer) {
+        WireReader reader = WireReader.of(answer);
+        int max = answer.length;
+        return reader.readList(
+                max,
+                () -> new HiddenKey(
+                        reader.readString(max),
+                        reader.readString(max),
+                        new Hider(kind(reader.readString(max)), reader.readString(max))));
+    }
+
+    /** A later release may know more kinds. */
+    private static Hider.Kind kind(String name) {
+        return Stream.of(Hider.Kind.values())
+                .filter(kind -> kind.name().equals(name))
+                .findFirst()
+                .orElse(Hider.Kind.PROPERTY_SOURCE);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.confab.internal.replica;
+
+import java.util.Locale;
+
+/**
+ * What an application reads instead of a stored key. Immutable.
+ *
+ * @param name as whoever removes it knows it: a namespace, {@code POOL_SIZE}, {@code --pool.size}
+ */
+public record Hider(Kind kind, String name) {
+
+    /** Other nodes and scripts get the names of these constants, so they must not change. */
+    public enum Kind {
+        LAYER,
+        /** Another key of the same layer, such as {@code %prod.size} in Quarkus. */
+        KEY,
+        VARIABLE,
+        ARGUMENT,
+        SYSTEM_PROPERTY,
+        PROPERTY_SOURCE,
+        /** One that the program has given to {@code Overrides.of}. */
+        OVERRIDE;
+
+        public boolean isOutsideConfab() {
+            return this != LAYER && this != KEY;
+        }
+
+        /** As in {@code system property}. */
+        public String words() {
+            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
+    }
+
+    /** As in {@code the variable POOL_SIZE}. */
+    @Override
+    public String toString() {
+        return "the " + kind.words() + " " + name;
+    }
+}
