@@ -77,7 +77,12 @@ final class Agent implements BeanContainer, AutoCloseable {
         Listener listener = event -> updateAndSetTimer();
         layers.listen(watch.withPresent(), listener);
         for (String layer : layers.namespaces()) {
-            Stream.of(SystemNamespaces.order(layer), SystemNamespaces.schema(layer), SystemNamespaces.sealRecord(layer))
+            // Also the layer itself: a file that leaves out a higher layer takes what that one hides.
+            Stream.of(
+                            layer,
+                            SystemNamespaces.order(layer),
+                            SystemNamespaces.schema(layer),
+                            SystemNamespaces.sealRecord(layer))
                     .forEach(records -> reads.watches().listen(records, watch, listener));
         }
     }
