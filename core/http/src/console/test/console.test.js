@@ -90,6 +90,18 @@ describe('the console', { timeout: 900_000 }, () => {
         await alice.sees(/user:alice.*?limit1→100/);
     });
 
+    test('names the layer that hides a saved value from an application', async () => {
+        const root = await logIn('root', 'browse?ns=prod');
+        await root.edit('pool.size', '6');
+        await root.save();
+        await root.sees(`pool.size is hidden by the layer ${ORDERS} on 1 node: orders-1`, 'orders-1applied, but hidden');
+        await root.inspect('hidden');
+        await root.open('browse?ns=prod');
+        await root.click('Check the applications');
+        await root.sees(`pool.sizeorders-1hides itby the layer ${ORDERS}`);
+        await store('prod', { 'pool.size': 5 });
+    });
+
     test('shows the verdict and who rejects a value, and rolls it back', async () => {
         const alice = await logIn('alice', `browse?ns=${ORDERS}`);
         await alice.edit('timeout', '2h');

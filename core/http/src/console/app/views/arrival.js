@@ -32,11 +32,7 @@ export function Arrival({ at: { revision, ns, also } }) {
                     badge('warn', 'does not answer'),
                     'It may be running without the change.',
                 ]),
-                ...applied.map((node) => [
-                    node,
-                    hiding.has(node) ? badge('warn', 'applied, but hidden') : badge('good', 'applied'),
-                    '',
-                ]),
+                ...applied.map((node) => [node, hiding.has(node) ? badge('warn', 'applied, but hidden') : badge('good', 'applied'), '']),
             ];
             return [
                 note(

@@ -40,5 +40,7 @@ export function mayHelp(bean) {
 
 /** Quarkus reports a hidden key among the restarts too. @param {Api['Hidden'][]} hidden @param {string} node @param {Api['Restart']} restart */
 export function isAmongHidden(hidden, node, { namespace, key, bean }) {
-    return !mayHelp(bean) && hidden.some((each) => each.namespace === namespace && Object.hasOwn(each.keys, key) && each.nodes.includes(node));
+    return (
+        !mayHelp(bean) && hidden.some((each) => each.namespace === namespace && Object.hasOwn(each.keys, key) && each.nodes.includes(node))
+    );
 }

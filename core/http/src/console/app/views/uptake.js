@@ -20,15 +20,22 @@ export function Uptake({ ns }) {
         const answers = await Promise.all(
             origins.layers.map((layer) => send('HiddenKeys', 'hidden-keys/-', { query: { namespaceName: layer } })),
         );
-        // That a layer of this page overrides a lower one is plain from its table.
-        const hidden = answers.flatMap(({ hiddenKeys }) => hiddenKeys).filter((each) => each.namespace === ns || each.cause !== 'layer');
-        setFound(findings(status, origins, hidden));
+        setFound(
+            findings(
+                status,
+                origins,
+                answers.flatMap(({ hiddenKeys }) => hiddenKeys),
+            ),
+        );
     }
     return right && !right.missing
         ? h(
               Form,
               { onSubmit },
-              row(h('button', null, 'Check the applications'), muted('Asks all nodes for rejected and hidden values, and pending restarts.')),
+              row(
+                  h('button', null, 'Check the applications'),
+                  muted('Asks all nodes for rejected and hidden values, and pending restarts.'),
+              ),
               found,
           )
         : null;
@@ -48,8 +55,10 @@ function findings({ nodes, vanished = [] }, { layers, keys }, hidden) {
             .map(({ key, bean }) => [keyName(key), node, badge('warn', restartState(bean)), bean]),
         ...hidden
             .filter((each) => each.nodes.includes(node))
-            .flatMap(({ cause, keys: names }) =>
-                Object.entries(names).map(([key, name]) => [keyName(key), node, badge('warn', 'hides it'), `by ${hider(cause, name)}`]),
+            .flatMap(({ namespace, cause, keys: names }) =>
+                Object.entries(names)
+                    .filter(([key]) => keys[key]?.from === namespace)
+                    .map(([key, name]) => [keyName(key), node, badge('warn', 'hides it'), `by ${hider(cause, name)}`]),
             ),
     ]);
     const incomplete = nodes.filter(
