@@ -141,6 +141,25 @@ public final class RunningNode {
         beans.registerDisposableBean(NODE_BEAN, onDestroy);
         if (properties.isExact()) {
             ExactExpressions.addTo(context, properties);
+        } else if (mode == NodeMode.REAL) {
+            warnIfExactValuesIsUnset(context);
+        }
+    }
+
+    /** Once for a hierarchy of contexts. A stored value of the option must not end the warning. */
+    private static void warnIfExactValuesIsUnset(ConfigurableApplicationContext context) {
+        ApplicationContext parent = context.getParent();
+        boolean isMeant = !new OwnEnvironment(context.getEnvironment())
+                .flag(ValueSyntax.EXACT_VALUES)
+                .orElse(true);
+        if (!isMeant
+                && !TestContexts.isMarked(context.getEnvironment())
+                && !NodeMode.isTraining()
+                && (parent == null || !parent.containsBean(NODE_BEAN))) {
+            LOG.warn(
+                    "{} is not set, so whoever may write a value can run code in this application, by an expression that"
+                            + " @Value evaluates; set it to true, or to false if stored expressions are meant to run",
+                    ValueSyntax.EXACT_VALUES);
         }
     }
 
