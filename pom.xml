@@ -71,6 +71,8 @@
     <fabric8.version>8.0.0</fabric8.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.5</junit.version>
+    <log4j.version>2.26.1</log4j.version>
+    <logback.version>1.6.8</logback.version>
     <nullaway.version>0.14.4</nullaway.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <spring-framework.version>7.1.1</spring-framework.version>

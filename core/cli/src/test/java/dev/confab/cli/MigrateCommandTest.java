@@ -212,7 +212,8 @@ final class MigrateCommandTest {
                         "\\${a}"));
 
         assertThat(move("orders").out())
-                .contains(": logging.file.name", ": spring.profiles.include", ": sum", ": price", ": text");
+                .contains(": logging.file.name", ": spring.profiles.include", ": sum", ": price", ": text")
+                .contains("confab.configure-logging=true");
     }
 
     @Test

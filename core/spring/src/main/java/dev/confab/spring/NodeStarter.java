@@ -4,6 +4,7 @@ import dev.confab.Confab;
 import dev.confab.internal.spring.source.ConfabPropertySource;
 import dev.confab.internal.spring.source.PropertyChanges;
 import dev.confab.internal.spring.start.InMemoryNodes;
+import dev.confab.internal.spring.start.LogSetup;
 import dev.confab.internal.spring.start.NodeMode;
 import dev.confab.internal.spring.start.ReadinessListener;
 import dev.confab.internal.spring.start.RunningNode;
@@ -37,6 +38,7 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
 
     private @Nullable RunningNode node;
     private @Nullable ConfigurableApplicationContext context; // events of the contexts below it come here too
+    private @Nullable LogSetup logSetup;
     private boolean isTest;
     private boolean hasOwnNode; // each level of a @SpringBootTest has, so tests with one parent do not share values
     private List<String> startedWith = List.of();
@@ -70,9 +72,13 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
 
     private void onEnvironment(ApplicationEnvironmentPreparedEvent event) {
         ConfigurableEnvironment environment = event.getEnvironment();
+        logSetup = new LogSetup(event.getSpringApplication(), environment);
         if (!environment.getPropertySources().contains(BOOTSTRAP)) {
             isTest = TestContexts.isTest(event.getSpringApplication(), environment);
             node = isTest ? startEarly(environment) : RunningNode.start(environment, null);
+            if (node != null && !isTest) {
+                logSetup.apply(node);
+            }
         }
     }
 
@@ -107,7 +113,11 @@ final class NodeStarter implements ApplicationListener<SpringApplicationEvent>, 
             LiveAutoConfiguration.prepareTest(initialized);
             startAfterInitializers(initialized);
         }
-        if (node != null) {
+        if (node != null && logSetup != null) {
+            if (isTest) {
+                logSetup.apply(node); // only now is it known which node a test has
+            }
+            logSetup.addTo(initialized);
             context = initialized;
             ReadinessListener listener = new ReadinessListener(initialized, node);
             initialized.addApplicationListener(listener);

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -189,6 +190,22 @@ final class BeanRolloutTest {
         assertThatThrownBy(() -> application.run(arguments()).close()).hasMessageContaining("retries");
 
         assertThat(end(id[0]).note()).contains("its start failed on mail.retries: expected int");
+    }
+
+    @Test
+    void shouldAbortARolloutWhoseCandidateTheLogCannotTake() {
+        String[] arguments = Stream.concat(Stream.of(arguments()), Stream.of("--confab.configure-logging=true"))
+                .toArray(String[]::new);
+        String id;
+        try (ConfigurableApplicationContext context = Application.run(Beans.class, arguments)) {
+            id = rollOut("logging.file.name", "${missing}", Duration.ofMinutes(1));
+            await().until(() -> context.getEnvironment().containsProperty("logging.file.name"));
+        }
+
+        assertThatThrownBy(() -> Application.run(Beans.class, arguments).close())
+                .hasMessageContaining("the log cannot take logging.file.name of a rollout");
+
+        assertThat(end(id).note()).contains("its log cannot take logging.file.name");
     }
 
     @Test

@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.Confab;
 import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.start.TestContexts;
 import dev.confab.model.ClosedException;
 import dev.confab.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.builder.ParentContextApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -83,7 +86,7 @@ final class NodeStarterTest {
     void shouldNameStoredKeysThatBootHasReadBefore() throws Exception {
         Files.writeString(
                 directory.resolve("global.properties"),
-                "logging.file.name=a.log\nlogging.level.shop=info\nlogging.own=1");
+                "logging.file.name=a.log\nlogging.level.shop=info\nlogging.own=1\nconfab.configure-logging=true");
         try (LogCapture log = new LogCapture();
                 ConfigurableApplicationContext context =
                         Application.inMemory(Empty.class, "--confab.initial-values=" + directory.toUri())) {
@@ -91,9 +94,60 @@ final class NodeStarterTest {
 
             assertThat(log.lines())
                     .satisfiesExactly(
-                            atStart -> assertThat(atStart).contains("reads [logging.file.name] before"),
+                            atStart -> assertThat(atStart)
+                                    .contains("values of logging.file.name,", "confab.configure-logging=true"),
                             later -> assertThat(later).contains("reads [logging.exceptionConversionWord] before"));
         }
+    }
+
+    @Test
+    void shouldNotAdviseTheLoggingOptionForAKeyThatAnArgumentHides() {
+        try (LogCapture log = new LogCapture();
+                ConfigurableApplicationContext context = Application.inMemory(Empty.class, "--logging.file.name=")) {
+            Application.write(context, Map.of("logging.file.name", "a.log", "logging.file.path", "logs"));
+
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("confab.configure-logging"))
+                    .singleElement()
+                    .asString()
+                    .contains("values of logging.file.path,");
+        }
+    }
+
+    @Test
+    void shouldWarnOnceIfARealNodeHasNoChoiceOfExactValues() {
+        assertThat(exactValuesWarnings(() -> Application.run(Empty.class, NAMESPACE)))
+                .isOne();
+        assertThat(exactValuesWarnings(() -> Application.run(Empty.class, NAMESPACE, "--confab.exact-values=false")))
+                .isZero();
+        assertThat(exactValuesWarnings(() -> Application.inMemory(Empty.class))).isZero();
+    }
+
+    @Test
+    void shouldWarnOfExactValuesOnceForAHierarchyAndWhateverIsStored() {
+        try (ConfigurableApplicationContext parent = Application.run(Empty.class, NAMESPACE)) {
+            parent.getBean(Confab.class)
+                    .map("prod")
+                    .put("confab.exact-values", "false")
+                    .join();
+            SpringApplication child = Application.of(Empty.class);
+            child.addInitializers(new ParentContextApplicationContextInitializer(parent));
+
+            assertThat(exactValuesWarnings(() -> child.run(NAMESPACE))).isZero();
+            assertThat(exactValuesWarnings(() -> Application.run(Empty.class, NAMESPACE)))
+                    .isOne();
+        }
+    }
+
+    @Test
+    void shouldNotWarnOfExactValuesInATest() {
+        SpringApplication test = Application.of(Empty.class);
+        StandardEnvironment environment = new StandardEnvironment();
+        TestContexts.mark(environment);
+        test.setEnvironment(environment);
+
+        assertThat(exactValuesWarnings(() -> test.run(NAMESPACE, "--confab.in-memory=false")))
+                .isZero();
     }
 
     @Test
@@ -168,6 +222,15 @@ final class NodeStarterTest {
         assertThatThrownBy(() -> Application.run(Broken.class, NAMESPACE)).hasStackTraceContaining("broken on purpose");
 
         assertClosed(Broken.seen);
+    }
+
+    private static long exactValuesWarnings(Supplier<ConfigurableApplicationContext> start) {
+        try (LogCapture log = new LogCapture()) {
+            start.get().close();
+            return log.lines().stream()
+                    .filter(line -> line.contains("confab.exact-values is not set"))
+                    .count();
+        }
     }
 
     private static void assertClosed(Confab confab) {

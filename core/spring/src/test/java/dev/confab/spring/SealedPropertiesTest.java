@@ -326,6 +326,25 @@ final class SealedPropertiesTest {
     }
 
     /** The log, and the exception with its causes. */
+    @Test
+    void shouldNotGiveTheLogADefaultInPlaceOfAValueWithoutItsKey() {
+        put(foreign, "logging.file.name", SECRET);
+
+        assertThatThrownBy(
+                        () -> start(foreign, "--confab.configure-logging=true").close())
+                .hasMessageContainingAll("the log cannot take logging.file.name of " + foreign, "cannot decrypt");
+    }
+
+    @Test
+    void shouldNotShowASecretThatTheLogCannotTake() {
+        put(own, "logging.file.name", "${" + SECRET + "}");
+
+        assertThatThrownBy(() -> start(own, "--confab.configure-logging=true").close())
+                .hasMessageContaining("a placeholder in it cannot be resolved")
+                .hasMessageNotContaining(SECRET)
+                .hasNoCause();
+    }
+
     private static String failedStart(String namespace) {
         try (LogCapture log = new LogCapture()) {
             StringWriter trace = new StringWriter();

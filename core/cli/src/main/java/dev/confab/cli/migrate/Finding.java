@@ -27,7 +27,7 @@ enum Finding {
     SEALED("These are sealed"),
     PLAIN("These look like secrets, and are in the files in the clear"),
     TOO_LATE(
-            "Spring Boot reads these before Confab starts. Set them in the application's own files or its environment"),
+            "Spring Boot reads these before Confab starts. Set them in the application's own files or its environment. For logging.file.name and logging.file.path you can set confab.configure-logging=true there instead, which lets their writers choose the log's path"),
     DIRECTIVE(
             "Confab activates no profiles and imports no files. The values that these select are moved; if beans need the profiles, activate them in the application"),
     EXPRESSION(

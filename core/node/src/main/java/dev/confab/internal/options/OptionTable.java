@@ -189,6 +189,10 @@ public final class OptionTable {
                     .forApplications()
                     .is(
                             "Whether Spring reads values as settings do: $${ is an escape, and no value is run as an expression. In Quarkus the default is true."),
+            Option.of("configure-logging=false", Boolean.class)
+                    .forApplications()
+                    .is(
+                            "Whether Spring Boot sets up the log again with the stored logging.file.name, logging.file.path and the keys that the application's logging file asks for. Writers then choose the log's path."),
             Option.of("in-memory", Boolean.class)
                     .forApplications()
                     .is(

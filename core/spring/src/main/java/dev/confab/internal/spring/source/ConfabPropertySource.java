@@ -210,7 +210,7 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
 
     private void warnOf(Collection<String> keys) {
         List<String> late = keys.stream()
-                .filter(SpringKeys::isTooLate)
+                .filter(key -> SpringKeys.isTooLate(key) && !LogProperties.isFile(key))
                 .filter(this::containsProperty)
                 .toList();
         if (!late.isEmpty()) {

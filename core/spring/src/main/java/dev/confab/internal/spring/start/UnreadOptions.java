@@ -1,5 +1,6 @@
 package dev.confab.internal.spring.start;
 
+import dev.confab.internal.spring.source.LogProperties;
 import dev.confab.internal.text.ValueSyntax;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +27,7 @@ final class UnreadOptions {
                     "confab.in-memory",
                     InMemoryNodes.INITIAL_VALUES,
                     ValueSyntax.EXACT_VALUES,
+                    LogProperties.OPTION,
                     "confab.ready-within")
             .map(ConfigurationPropertyName::of)
             .toList();

@@ -2,6 +2,7 @@ package dev.confab.internal.spring.update;
 
 import dev.confab.internal.spring.rebind.PropertiesDefinition;
 import dev.confab.internal.spring.source.BoundNames;
+import dev.confab.internal.spring.source.LogProperties;
 import dev.confab.internal.spring.source.PropertyReader;
 import dev.confab.internal.spring.source.PropertySnapshot;
 import dev.confab.internal.spring.source.ValueExpression;
@@ -37,6 +38,9 @@ final class ContextRestarts {
         this.start = start;
         PropertyCondition.in(beans)
                 .forEach((bean, readers) -> readers.forEach(one -> declared.add(new FixedValue(bean, one, start))));
+        if (beans.getSingleton(LogProperties.BEAN_NAME) instanceof LogProperties log) {
+            declared.add(new FixedValue("the log", log, log.start()));
+        }
     }
 
     /** Adds what {@link DefinitionValues} has found for that bean. */
@@ -46,7 +50,7 @@ final class ContextRestarts {
                 .forEach(reader -> declared.add(FixedValue.possibly("the definition of " + name, reader, start)));
     }
 
-    /** Those of conditions and bean definitions. */
+    /** Those of conditions, bean definitions and the log. */
     Stream<PropertyReader> readers() {
         return declared.stream().map(FixedValue::reader);
     }

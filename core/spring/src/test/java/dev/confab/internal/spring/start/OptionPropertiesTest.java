@@ -47,7 +47,7 @@ final class OptionPropertiesTest {
 
     /** Properties that are not options of a node. */
     private static final Set<String> OF_THE_APPLICATION =
-            Set.of("namespace", "enabled", "exact-values", "in-memory", "initial-values");
+            Set.of("namespace", "enabled", "exact-values", "configure-logging", "in-memory", "initial-values");
 
     @Test
     void shouldHaveAPropertyForEachOption() {

@@ -1,0 +1,3 @@
+<included>
+  <springProperty name="PORT" source="collector.port" defaultValue="0"/>
+</included>
