@@ -19,23 +19,36 @@ final class BucketCredentials {
 
     /** Returns the SDK's default chain. That takes no HTTP client for STS, so behind a proxy the same chain is built here. */
     static AwsCredentialsProvider chain(ProxySettings proxies, SdkHttpClient toSts) {
-        if (proxies.isEmpty()
-                || SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE.getStringValue().isEmpty()
-                || !hasSdkClass("services.sts.StsClient")) {
+        if (proxies.isEmpty() || !hasSdkClass("services.sts.StsClient")) {
             return DefaultCredentialsProvider.builder().build();
         }
         var chain = AwsCredentialsProviderChain.builder()
                 .addCredentialsProvider(SystemPropertyCredentialsProvider.create())
-                .addCredentialsProvider(EnvironmentVariableCredentialsProvider.create())
-                .addCredentialsProvider(new ProxiedWebIdentity(toSts));
-        if (hasSdkClass("http.apache5.Apache5HttpClient") || hasSdkClass("http.apache.ApacheHttpClient")) {
-            // These can send a login that the JDK forbids. Without them, the SDK would send it to STS.
-            chain.addCredentialsProvider(WebIdentityTokenFileCredentialsProvider.create());
+                .addCredentialsProvider(EnvironmentVariableCredentialsProvider.create());
+        boolean usesApache = usesApache();
+        if (SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE.getStringValue().isPresent()) {
+            chain.addCredentialsProvider(ProxiedRole.ofPod(toSts));
+            if (usesApache) {
+                chain.addCredentialsProvider(WebIdentityTokenFileCredentialsProvider.create());
+            }
         }
-        return chain.addCredentialsProvider(ProfileCredentialsProvider.create())
-                .addCredentialsProvider(ContainerCredentialsProvider.builder().build())
+        chain.addCredentialsProvider(new ProxiedProfile(toSts));
+        if (usesApache) {
+            chain.addCredentialsProvider(ProfileCredentialsProvider.create());
+        }
+        return chain.addCredentialsProvider(
+                        ContainerCredentialsProvider.builder().build())
                 .addCredentialsProvider(InstanceProfileCredentialsProvider.create())
                 .build();
+    }
+
+    /** Whether the SDK calls STS with Apache's client, which can send the proxy a login that the JDK forbids. The JDK's sends it to STS. */
+    private static boolean usesApache() {
+        return SdkSystemSetting.SYNC_HTTP_SERVICE_IMPL
+                .getStringValue()
+                .map(name -> name.startsWith("software.amazon.awssdk.http.apache"))
+                .orElseGet(() ->
+                        hasSdkClass("http.apache5.Apache5HttpClient") || hasSdkClass("http.apache.ApacheHttpClient"));
     }
 
     private static boolean hasSdkClass(String name) {

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
@@ -194,6 +195,94 @@ final class BucketConnectionsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "source_profile=keys, 1, Credential=mine/",
+        "credential_process=false|source_profile=keys|region=eu-west-3, 1, /eu-west-3/sts/",
+        "source_profile=keys|external_id=e|role_session_name=s, 1, RoleSessionName=s&ExternalId=e",
+        "source_profile=middle, 2, Credential=a/",
+        "web_identity_token_file=TOKEN, 1, WebIdentityToken=token",
+        "source_profile=pod, 2, Credential=a/"
+    })
+    void shouldNotSendTheLoginToStsForTheRoleOfAProfile(String lines, int calls, String inLastCall) throws Exception {
+        System.setProperty("javax.net.ssl.trustStore", home.resolve("keys").toString());
+        System.setProperty("javax.net.ssl.trustStorePassword", PASSWORD);
+        try (ServerSocket server = listen("TLSv1.3");
+                ServerSocket proxy = listen(ServerSocketFactory.getDefault())) {
+            useProxy(proxy);
+            useProfile(server, "role_arn=arn:aws:iam::1:role/shop|" + lines);
+            Future<Void> upload = upload(server, 0);
+            String request = "";
+            for (int call = 0; call < calls; call++) {
+                boolean hasToken = call == 0 && lines.matches(".*(TOKEN|pod)");
+                request = answerInTunnel(proxy, hasToken ? STS_ANSWER : STS_ANSWER.replace("WithWebIdentity", ""));
+                assertThat(request).startsWith("POST").doesNotContain("YTpi");
+            }
+            assertThat(request).contains("role%2Fshop", inLastCall);
+            assertThat(answerInTunnel(proxy, ""))
+                    .startsWith("PUT")
+                    .contains("Credential=a/")
+                    .doesNotContain("YTpi");
+            upload.get();
+        }
+    }
+
+    @Test
+    void shouldAssumeTheRoleOfAProfileWithTheCredentialsOfTheContainer() throws Exception {
+        System.setProperty("javax.net.ssl.trustStore", home.resolve("keys").toString());
+        System.setProperty("javax.net.ssl.trustStorePassword", PASSWORD);
+        try (ServerSocket server = listen("TLSv1.3");
+                ServerSocket container = listen(ServerSocketFactory.getDefault());
+                ServerSocket proxy = listen(ServerSocketFactory.getDefault())) {
+            useProxy(proxy);
+            useProfile(server, "role_arn=arn:aws:iam::1:role/shop|credential_source=EcsContainer");
+            System.setProperty("aws.containerCredentialsFullUri", "http://localhost:" + container.getLocalPort());
+            Future<Void> upload = upload(server, 0);
+            try (Socket socket = container.accept()) {
+                readHeaders(socket);
+                write(socket, "HTTP/1.0 200 OK\r\n\r\n{\"AccessKeyId\": \"task\", \"SecretAccessKey\": \"b\"}");
+            }
+            assertThat(answerInTunnel(proxy, STS_ANSWER.replace("WithWebIdentity", "")))
+                    .contains("Credential=task/")
+                    .doesNotContain("YTpi");
+            assertThat(answerInTunnel(proxy, "")).contains("Credential=a/");
+            upload.get();
+        }
+    }
+
+    @Test
+    void shouldUseTheKeysOfAProfileBehindAProxy() throws Exception {
+        try (ServerSocket server = listen(ServerSocketFactory.getDefault());
+                ServerSocket proxy = listen(ServerSocketFactory.getDefault())) {
+            useProxy(proxy);
+            useProfile(server, "aws_access_key_id=plain|aws_secret_access_key=b");
+            Future<Void> upload = upload(server, 0);
+            try (Socket socket = proxy.accept()) {
+                assertThat(readHeaders(socket)).contains("Credential=plain/");
+                finish(socket, upload);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "source_profile=shop",
+                "source_profile=missing",
+                "credential_source=Other",
+                "credential_source=Environment",
+                "credential_source=Environment|source_profile=keys"
+            })
+    void shouldFindNoCredentialsForARoleWithoutAUsableSource(String lines) throws Exception {
+        try (ServerSocket server = listen(ServerSocketFactory.getDefault());
+                ServerSocket proxy = listen(ServerSocketFactory.getDefault())) {
+            useProxy(proxy);
+            useProfile(server, "role_arn=arn:aws:iam::1:role/shop|" + lines);
+
+            assertThatThrownBy(upload(server, 0)::get).hasMessageContaining("the AWS SDK gets no credentials;");
+        }
+    }
+
     @Test
     void shouldNameTheProxyAndThePropertyIfTheJdkForbidsTheLogin() throws Exception {
         System.setProperty("aws.maxAttempts", "1");
@@ -221,17 +310,48 @@ final class BucketConnectionsTest {
         System.setProperty("http.proxyPassword", "b");
     }
 
-    private static void useWebIdentity(ServerSocket sts) throws IOException {
-        assumeTrue(System.getenv("AWS_ACCESS_KEY_ID") == null, "AWS_ACCESS_KEY_ID has precedence over STS");
+    /** Without a container's variables, and with EC2's metadata turned off, the SDK asks nobody else for credentials. */
+    private static void useSts(ServerSocket sts) {
+        assumeTrue(
+                System.getenv().keySet().stream()
+                        .noneMatch(name -> name.matches("AWS_(ACCESS_KEY_ID|(CONTAINER|WEB)_.*)")),
+                "the environment has credentials");
+        System.setProperty("aws.disableEc2Metadata", "true");
         System.clearProperty("aws.accessKeyId");
         System.setProperty("aws.endpointUrlSts", "https://localhost:" + sts.getLocalPort());
+    }
+
+    /** The lines of the chosen profile are separated by {@code |}. */
+    private static void useProfile(ServerSocket sts, String lines) throws IOException {
+        useSts(sts);
+        String token = Files.writeString(home.resolve("token"), "token").toString();
+        String profiles = """
+                [profile keys]
+                aws_access_key_id=mine
+                aws_secret_access_key=b
+                [profile middle]
+                role_arn=arn:aws:iam::1:role/middle
+                source_profile=keys
+                [profile pod]
+                role_arn=arn:aws:iam::1:role/pod
+                web_identity_token_file=TOKEN
+                [profile shop]
+                """ + lines.replace('|', '\n');
+        Path config = Files.writeString(home.resolve("config"), profiles.replace("=TOKEN", "=" + token));
+        System.setProperty("aws.configFile", config.toString());
+        System.setProperty("aws.sharedCredentialsFile", home.resolve("none").toString());
+        System.setProperty("aws.profile", "shop");
+    }
+
+    private static void useWebIdentity(ServerSocket sts) throws IOException {
+        useSts(sts);
         System.setProperty("aws.roleArn", "arn:aws:iam::1:role/shop");
         System.setProperty(
                 "aws.webIdentityTokenFile",
                 Files.writeString(home.resolve("token"), "token").toString());
     }
 
-    /** Plays the proxy, then the server. Returns the headers that the server gets. */
+    /** Plays the proxy, then the server. Returns the request that the server gets. */
     private static String answerInTunnel(ServerSocket proxy, String body) throws IOException {
         try (Socket plain = proxy.accept()) {
             assertThat(readHeaders(plain)).startsWith("CONNECT localhost:");
@@ -239,11 +359,11 @@ final class BucketConnectionsTest {
             Socket tunnel = tls.getSocketFactory().createSocket(plain, null, true);
             String headers = readHeaders(tunnel);
             Matcher length = Pattern.compile("Content-Length: (\\d+)").matcher(headers);
-            tunnel.getInputStream().skipNBytes(length.find() ? Long.parseLong(length.group(1)) : 0);
+            byte[] content = tunnel.getInputStream().readNBytes(length.find() ? Integer.parseInt(length.group(1)) : 0);
             write(
                     tunnel,
                     "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: " + body.length() + "\r\n\r\n" + body);
-            return headers;
+            return headers + new String(content, ISO_8859_1);
         }
     }
 
