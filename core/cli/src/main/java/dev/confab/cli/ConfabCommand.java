@@ -33,8 +33,10 @@ import picocli.CommandLine.ScopeType;
             "  confab --url https://confab.example:7602 --token-file ~/.confab-token get prod/acme/orders",
             "  confab --cluster shop --seeds 10.0.0.5:7600,10.0.0.6:7600 get prod/acme/orders checkout.timeout",
             "",
-            "An option that is not given comes from the environment (CONFAB_CLUSTER, CONFAB_SEEDS, CONFAB_TLS_KEY, ...),",
-            "then from the file of --config (confab.cluster, confab.seeds, confab.tls.key, ...).",
+            "An option for connecting, or --key-file, that is not given comes from the environment (CONFAB_SEEDS,",
+            "CONFAB_TLS_KEY, ...), then from the file of --config (confab.seeds, confab.tls.key, ...).",
+            "--timeout has only CONFAB_TIMEOUT. --listen, --advertise, --json and a command's own options have neither,",
+            "unless the command's help says so.",
             "",
             "Exit codes: 0 done, 1 refused or conflict, 2 wrong arguments, 3 no quorum."
         })
@@ -109,7 +111,7 @@ public final class ConfabCommand {
 
     /** How long the user is ready to wait for the cluster. */
     public Duration timeout() {
-        return connectionOptions.timeout();
+        return connectionOptions.timeout(environment, this::warn);
     }
 
     /** How the cluster is reached, by the options, the environment and the file. */

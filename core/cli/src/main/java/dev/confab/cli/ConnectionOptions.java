@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -14,11 +16,15 @@ import picocli.CommandLine.ScopeType;
 /** Where the cluster is and how to be let in, as far as the command line says it. */
 final class ConnectionOptions {
 
+    private static final Duration TIMEOUT_DEFAULT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT_MIN = Duration.ofMillis(1);
+    private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
+
     @Option(
             names = "--config",
             paramLabel = "FILE",
             scope = ScopeType.INHERIT,
-            description = "A .properties, .yml or .json file with the options below;%n"
+            description = "A .properties, .yml or .json file with the options for connecting;%n"
                     + "by default CONFAB_CONFIG or ~/.confab.properties.")
     private @Nullable Path config;
 
@@ -61,8 +67,8 @@ final class ConnectionOptions {
             names = "--timeout",
             paramLabel = "TIME",
             scope = ScopeType.INHERIT,
-            description = "How long to wait for the cluster: 500ms, 30s, 2m; 10s by default.")
-    private Duration timeout = Duration.ofSeconds(10);
+            description = "How long to wait for the cluster: 500ms, 30s, 2m; by default CONFAB_TIMEOUT or 10s.")
+    private @Nullable Duration timeout;
 
     /** A method, because the parser starts a field's list anew after the name of a command. */
     @Option(
@@ -88,7 +94,18 @@ final class ConnectionOptions {
         return ConnectionSettings.of(flags.said(), environment, config);
     }
 
-    Duration timeout() {
+    /** That of the command line, else that of the environment. A variable that is no such time is reported once, and ignored. */
+    synchronized Duration timeout(Map<String, String> environment, Consumer<String> warn) {
+        if (timeout == null) {
+            String text = environment.getOrDefault("CONFAB_TIMEOUT", "").strip();
+            Optional<Duration> found = DurationConverter.find(text)
+                    .filter(time -> time.compareTo(TIMEOUT_MIN) >= 0 && time.compareTo(TIMEOUT_MAX) <= 0);
+            if (found.isEmpty() && !text.isEmpty()) {
+                warn.accept(
+                        "CONFAB_TIMEOUT must be a time from 1ms to 1d, such as 30s, but is " + text + "; using 10s");
+            }
+            timeout = found.orElse(TIMEOUT_DEFAULT);
+        }
         return timeout;
     }
 }
