@@ -1,5 +1,6 @@
 package dev.confab.internal.text;
 
+import java.util.function.Predicate;
 import java.util.function.ToIntBiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -87,12 +88,17 @@ public final class Passwords {
 
     /** Masks the value after each match of {@code form} whose first group is the name of a secret. */
     static String maskNamed(String text, Pattern form, ToIntBiFunction<String, Matcher> valueEnd) {
+        return maskNamed(text, form, Passwords::isSecretParameter, valueEnd);
+    }
+
+    static String maskNamed(
+            String text, Pattern form, Predicate<String> isSecret, ToIntBiFunction<String, Matcher> valueEnd) {
         StringBuilder masked = new StringBuilder();
         int copied = 0;
         Matcher name = form.matcher(text);
         for (int from = 0; name.find(from); from = Math.max(copied, name.end())) {
             int start = name.end();
-            int end = isSecretParameter(name.group(1)) ? valueEnd.applyAsInt(text, name) : start;
+            int end = isSecret.test(name.group(1)) ? valueEnd.applyAsInt(text, name) : start;
             if (end > start) {
                 masked.append(text, copied, start).append(HIDDEN);
                 copied = end;
@@ -101,7 +107,7 @@ public final class Passwords {
         return copied == 0 ? text : masked.append(text, copied, text.length()).toString();
     }
 
-    private static boolean isSecretParameter(String name) {
+    static boolean isSecretParameter(String name) {
         return SecretNames.isHiddenInText(name) && !HARMLESS.matcher(name).find();
     }
 

@@ -1,0 +1,58 @@
+package dev.confab.internal.text;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Masks a text for the printed lines of a diff. It hides more than {@link Passwords}, and too much for a value that people look up or edit.
+ * Takes linear time.
+ */
+public final class DiffPasswords {
+
+    /** Secrets of Redis, keytool, haproxy and others that {@link SecretNames} does not know. */
+    private static final Pattern DIRECTIVES = Pattern.compile(
+            "(?i)(?:(?:require|store|key|root|bind|user|admin|db)(?:pass|pw)|masterauth|stats\\s++auth)$");
+
+    /** The upstreams of nginx, and where a secret is kept. */
+    private static final Pattern HARMLESS =
+            Pattern.compile("(?i)(?:(?:proxy|fastcgi|uwsgi|scgi|grpc|memcached)_pass|[-_.](?:file|path|dir))$");
+
+    /** A name, blanks, and perhaps a separator. The value of an XML attribute is no name. */
+    private static final Pattern NAME = Pattern.compile("(?<![\\w.-])(?!(?<==[\"'])[\\w.-]++[\"'])"
+            + "(stats[ \\t]++auth|[\\w.-]++)[\"']?(?=[ \\t=])[ \\t]*+(?:[:=]++>?[ \\t]*+)?");
+
+    /** What is masked already, a switch, or the start of a section. */
+    private static final Pattern NO_SECRET = Pattern.compile(
+            Passwords.HIDDEN + "|(?i:on|off|yes|no|true|false|\\{)[ \\t;]*+(?:[\\r\\n]|(?<=[ \\t;])#|\\z)");
+
+    /** An ordinary word and two more, as in "the password is read from". */
+    private static final Pattern SENTENCE = Pattern.compile("[A-Za-z][a-z]*+ [a-z]++,? [a-z]++(?![^\\s.,:;!?])");
+
+    private DiffPasswords() {}
+
+    /** As {@link Passwords#masked}, and without the YAML block below a secret's name, or the rest of the line after such a name and a blank. */
+    public static String masked(String text) {
+        String withoutBlocks = YamlPasswords.masked(Passwords.masked(text));
+        return Passwords.maskNamed(withoutBlocks, NAME, DiffPasswords::isSecret, DiffPasswords::valueEnd);
+    }
+
+    static boolean isSecret(String name) {
+        return (Passwords.isSecretParameter(name) || DIRECTIVES.matcher(name).find())
+                && !HARMLESS.matcher(name).find();
+    }
+
+    private static int valueEnd(String text, Matcher name) {
+        int end = name.end();
+        if (isAt(NO_SECRET, text, end) || isAt(SENTENCE, text, name.start())) {
+            return end;
+        }
+        while (end < text.length() && text.charAt(end) != '\r' && text.charAt(end) != '\n') {
+            end++;
+        }
+        return end;
+    }
+
+    private static boolean isAt(Pattern pattern, String text, int from) {
+        return pattern.matcher(text).region(from, text.length()).lookingAt();
+    }
+}

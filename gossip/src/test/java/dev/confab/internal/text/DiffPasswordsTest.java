@@ -1,0 +1,77 @@
+package dev.confab.internal.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** In these texts, each {@code §} stands for a secret, and is expected to become the placeholder. */
+final class DiffPasswordsTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "requirepass §\nmaxmemory 1gb",
+                "masterauth\t§\r\nport 1\r\n",
+                "  proxy_set_header X-Api-Key §\n}",
+                "    stats auth §",
+                "user admin insecure-password §",
+                "machine a login b password §",
+                "ENV DB_PASSWORD §",
+                "ARGS=\"--token §",
+                "'password' => §",
+                "\"password\" = §",
+                "# rootpw §",
+                "client_secret: §\n  §\n\n  §\nsize: 1",
+                "\uFEFFapi-keys:\r\n- §\r\n",
+                "a:\n  tokens:\n  §\n# comment\n    §\n  b: 1",
+                "- password: §\n    §\n  user: a\n- user: b",
+                "\"api key\" :\n\t§\nb: 1",
+                "- name: DB_PASSWORD\n  value: §\n    §\n- name: DB_USER\n  value: a\n- value: b"
+            })
+    void shouldMask(String text) {
+        String unindented = text.replace("- §", "§");
+        String secret = text.contains("tokens:") ? "- s3cret" : "s3cret";
+
+        assertThat(DiffPasswords.masked(text.replace("§", secret))).isEqualTo(unindented.replace("§", "<hidden>"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "proxy_pass http://orders;\nfastcgi_pass unix:/run/php.sock;",
+                "server_tokens off;\nPasswordAuthentication no # as before\r\n",
+                "ssl_password_file /etc/keys;\ntoken_ttl 5m",
+                "location /token {\n  return 204;\n}",
+                "# The password is read from a file.",
+                "description: |\n  two\n  lines\nhosts:\n- a",
+                "secretName:\n  a\ntoken:\nsize: 1",
+                "<property name=\"password\" ref=\"vault\"/>",
+                "a $1 \\ b\n  \n"
+            })
+    void shouldKeep(String text) {
+        assertThat(DiffPasswords.masked(text)).isEqualTo(text);
+    }
+
+    @Test
+    void shouldLeaveOtherOutputAsItIs() {
+        String text = "requirepass a\npassword b\napi-keys:\n  - c\n";
+
+        assertThat(Passwords.masked(text)).isEqualTo(text);
+    }
+
+    @Test
+    @Tag("slow")
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldTakeLinearTime() {
+        for (String piece :
+                List.of(" ", "a", "- ", "a ", "token ", "token is a ", "token on ", "stats ", "=\"a", "pw:\n")) {
+            assertThat(DiffPasswords.masked("\n" + piece.repeat((1 << 18) / piece.length())))
+                    .startsWith("\n");
+        }
+    }
+}
