@@ -7,6 +7,7 @@ import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.Members;
+import dev.confab.internal.text.DiffPasswords;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import java.util.ArrayList;
@@ -24,8 +25,13 @@ public final class Diff {
     private Diff() {}
 
     /** In the style of a unified diff, secrets hidden; empty if nothing differs. */
+    public static String text(Collection<DifferenceView> differences, DiffContext context) {
+        return differences.stream().map(diff -> ofNamespace(diff, context)).collect(Collectors.joining());
+    }
+
+    /** As the other, without context. */
     public static String text(Collection<DifferenceView> differences) {
-        return differences.stream().map(Diff::ofNamespace).collect(Collectors.joining());
+        return text(differences, DiffContext.NONE);
     }
 
     /** An object for each key that differs, secrets hidden. */
@@ -67,22 +73,29 @@ public final class Diff {
     }
 
     /** Texts of several lines come last, each with a title, so that no other key looks like one of their lines. */
-    private static String ofNamespace(DifferenceView diff) {
+    private static String ofNamespace(DifferenceView diff, DiffContext context) {
         List<ChangeView> others = new ArrayList<>();
         StringBuilder texts = new StringBuilder();
         for (ChangeView change : diff.changes()) {
             if (TextChange.isShownByLine(change, Secrets.of(diff.sealed()))) {
-                texts.append(ofText(diff, change));
+                texts.append(ofText(diff, change, context));
             } else {
-                others.add(change);
+                others.add(masked(change));
             }
         }
         DifferenceView rest = diff.with(diff.from(), diff.to(), others);
         return (rest.isEmpty() ? "" : Escapes.lines(lines(rest))) + texts;
     }
 
-    private static String ofText(DifferenceView diff, ChangeView change) {
-        TextChange text = TextChange.of(change);
+    private static ChangeView masked(ChangeView change) {
+        return new ChangeView(
+                change.key(),
+                change.before().map(DiffPasswords::masked),
+                change.after().map(DiffPasswords::masked));
+    }
+
+    private static String ofText(DifferenceView diff, ChangeView change, DiffContext context) {
+        TextChange text = TextChange.of(change, context);
         String title = Escapes.lines(Stream.of(
                 "--- " + diff.from() + " " + change.key() + (change.before().isEmpty() ? " (absent)" : ""),
                 "+++ " + diff.to() + " " + change.key() + (change.after().isEmpty() ? " (removed)" : "")));
@@ -104,7 +117,7 @@ public final class Diff {
                 ? comparison(diff)
                         .toText(key -> true)
                         .replace("=" + Passwords.HIDDEN + "\n", "=" + Secrets.SEALED + "\n")
-                : comparison(diff).toText();
+                : comparison(diff).toText(Comparison::isSecret);
     }
 
     private static Stream<Map<String, Object>> changes(DifferenceView diff) {

@@ -1,7 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
-import dev.confab.internal.text.Passwords;
+import dev.confab.internal.text.DiffPasswords;
 import dev.confab.internal.text.SecretNames;
 import java.util.HashSet;
 import java.util.List;
@@ -26,15 +26,22 @@ public record TextChange(Optional<String> note, List<String> hunks) {
     }
 
     /** Compares the values of a change that {@link #isShownByLine}. */
-    public static TextChange of(ChangeView change) {
+    public static TextChange of(ChangeView change, DiffContext context) {
         Side before = new Side(change.before().orElse(""));
         Side after = new Side(change.after().orElse(""));
         boolean hasBoth = change.before().isPresent() && change.after().isPresent();
         return new TextChange(
                 hasBoth ? describe(before, after) : Optional.empty(),
-                LineDiff.hunks(before.masked, after.masked).stream()
+                LineDiff.hunks(before.masked, after.masked, context).stream()
                         .map(TerminalText::escape)
                         .toList());
+    }
+
+    /** Says how many lines differ, as in "2 lines added, 1 removed". A changed line counts as both, also if only a secret in it differs. */
+    public static String count(ChangeView change) {
+        LineDiff.Count count =
+                LineDiff.count(change.before().orElse(""), change.after().orElse(""));
+        return count.added() + (count.added() == 1 ? " line" : " lines") + " added, " + count.removed() + " removed";
     }
 
     private static Optional<String> describe(Side before, Side after) {
@@ -52,7 +59,7 @@ public record TextChange(Optional<String> note, List<String> hunks) {
     /** A text is masked as a whole, because a private key or a quoted password spans lines. */
     private record Side(String text, String masked) {
         Side(String text) {
-            this(text, Passwords.masked(text));
+            this(text, DiffPasswords.masked(text));
         }
 
         List<String> linesWithSecrets() {

@@ -29,9 +29,11 @@ final class LineDiffTest {
                     })
                     + text(random.nextInt(2), i -> piece(random));
 
-            assertThat(patched(before, LineDiff.hunks(before, after)))
-                    .as("seed %d", seed)
-                    .isEqualTo(after);
+            for (DiffContext context : DiffContext.values()) {
+                assertThat(patched(before, LineDiff.hunks(before, after, context)))
+                        .as("seed %d, %s", seed, context)
+                        .isEqualTo(after);
+            }
         }
     }
 
@@ -40,7 +42,8 @@ final class LineDiffTest {
     void shouldCompareTextsOfOneMebibyteQuickly() {
         String before = "a\n".repeat(1 << 19);
         for (String after : List.of("", "b\n".repeat(1 << 19), text(1 << 19, i -> i % 99 == 50 ? "b\n" : "a\n"))) {
-            assertThat(patched(before, LineDiff.hunks(before, after)).equals(after))
+            assertThat(patched(before, LineDiff.hunks(before, after, DiffContext.THREE_LINES))
+                            .equals(after))
                     .isTrue();
         }
     }
@@ -53,7 +56,7 @@ final class LineDiffTest {
 
     private static List<String> headersOfChanges(int count) {
         String before = text(10 * count, i -> i + "\n");
-        return LineDiff.hunks(before, before.replace("5\n", "five\n")).stream()
+        return LineDiff.hunks(before, before.replace("5\n", "five\n"), DiffContext.THREE_LINES).stream()
                 .filter(line -> line.startsWith("@@"))
                 .toList();
     }
@@ -66,6 +69,12 @@ final class LineDiffTest {
         return IntStream.range(0, count).mapToObj(piece).collect(Collectors.joining());
     }
 
+    /** An empty range has the number of the line before it. */
+    private static int linesBefore(String header) {
+        int comma = header.indexOf(',');
+        return Integer.parseInt(header.substring("@@ -".length(), comma)) - (header.startsWith(",0 ", comma) ? 0 : 1);
+    }
+
     /** Applies the hunks as {@code patch} does without fuzz. */
     private static String patched(String text, List<String> hunks) {
         List<String> source = List.of(text.split("(?<=\n)", 0));
@@ -76,7 +85,7 @@ final class LineDiffTest {
             boolean lacksBreak = i + 1 < hunks.size() && hunks.get(i + 1).startsWith("\\");
             String content = line.substring(1) + (lacksBreak ? "" : "\n");
             char sign = line.charAt(0);
-            while (sign == '@' && at + 1 < Integer.parseInt(line.substring("@@ -".length(), line.indexOf(',')))) {
+            while (sign == '@' && at < linesBefore(line)) {
                 result.append(source.get(at++));
             }
             if ((sign == ' ' || sign == '-') && !source.get(at++).equals(content)) {

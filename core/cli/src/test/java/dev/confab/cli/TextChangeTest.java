@@ -68,11 +68,34 @@ final class TextChangeTest {
         }
     }
 
-    private static ChangeView change(String key, String before, String after) {
+    @Test
+    void shouldNumberHunksWithoutContextAsDiffDoes() {
+        assertThat(diff(DiffContext.NONE, change("k", "1\n2\n3\n4\n5\n", "1\nnew\n2\n4\nfive\n")))
+                .endsWith("k\n@@ -1,0 +2,1 @@\n+new\n@@ -3,1 +3,0 @@\n-3\n@@ -5,1 +5,1 @@\n-5\n+five\n");
+    }
+
+    @Test
+    void shouldMaskAValueOfOneLineAlike() {
+        assertThat(diff(change("k", "--password s3cret", "password=\"s3cret\" user=\"a\"")))
+                .endsWith("-k=--password <hidden>\n+k=password=<hidden> user=\"a\"\n");
+    }
+
+    @Test
+    void shouldCountALineInWhichOnlyASecretDiffers() {
+        assertThat(TextChange.count(change("k", "a\nb\npassword=1\n", "a\npassword=2\n")))
+                .isEqualTo("1 line added, 2 removed");
+    }
+
+    static ChangeView change(String key, String before, String after) {
         return new ChangeView(key, Optional.of(before), Optional.of(after));
     }
 
     private static String diff(ChangeView... changes) {
-        return Diff.text(List.of(new DifferenceView("n", "n@1", "n@2", false, List.of(changes), List.of(), List.of())));
+        return diff(DiffContext.THREE_LINES, changes);
+    }
+
+    static String diff(DiffContext context, ChangeView... changes) {
+        return Diff.text(
+                List.of(new DifferenceView("n", "n@1", "n@2", false, List.of(changes), List.of(), List.of())), context);
     }
 }

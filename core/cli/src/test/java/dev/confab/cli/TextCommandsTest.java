@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.testing.TestSealKey;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -93,15 +95,48 @@ final class TextCommandsTest {
         pipe("line\n".repeat(50), "put past k --file - --raw");
         pipe("line\n".repeat(50) + "last\n", "put past k --file - --raw");
 
-        for (String command : List.of("history past", "history -n 2")) {
+        for (String command : List.of("history past --lines", "history -n 2 --lines")) {
             String history = run(command).out();
-            assertThat(history).contains("k: (changed)\n    @@ -48,3 +48,4 @@\n", "    +last\n", "and 11 more");
+            assertThat(history).contains("k: (changed)\n    @@ -50,0 +51,1 @@\n    +last\n", "and 11 more");
+            assertThat(onTerminal(command)).contains("k: (changed)\n    @@ -48,3 +48,4 @@\n     line\n");
             assertThat(run(history.substring(history.indexOf("diff past")).strip())
                             .out())
                     .endsWith("+line\n".repeat(50));
         }
         pipe("x".repeat(8_000) + "\n", "put past wide --file - --raw");
-        assertThat(run("history past wide").out()).contains("and 1 more").doesNotContain("xxx");
+        assertThat(run("history past wide --lines").out())
+                .contains("and 1 more")
+                .doesNotContain("xxx");
+    }
+
+    @Test
+    void shouldOnlyCountLinesInTheHistoryUnlessAsked() {
+        pipe("unknown s3cret\nsize 1\n", "put counted k --file - --raw");
+        String id = pipe("unknown s3cret\nsize 2\n", "rollout start counted --file k=- --raw" + STEPS)
+                .out()
+                .strip();
+        run("rollout promote " + id);
+
+        for (String command : List.of("history counted", "history counted k", "history -n 5")) {
+            assertThat(run(command).out() + onTerminal(command))
+                    .contains("k: (changed)\n    1 line added, 1 removed; --lines shows them\n")
+                    .doesNotContain("s3cret", "size");
+            assertThat(run(command + " --json").out()).contains("unknown s3cret\\nsize 2");
+        }
+        assertThat(run("history -n 5 --lines").out()).contains("candidate counted k: (added)\n    @@ -0,0 +1,2 @@\n");
+    }
+
+    @Test
+    void shouldShowContextOnlyOnATerminal(@TempDir Path config) throws IOException {
+        pipe("context\nsize 1\n", "put near k --file - --raw");
+        run("label near first");
+        pipe("context\nsize 2\n", "put near k --file - --raw");
+        Files.writeString(config.resolve("near.properties"), "k=context\\nsize 1\\n");
+
+        for (String command : List.of("diff near first", "plan " + config)) {
+            assertThat(run(command).out()).contains("@@ -2,1 +2,1 @@\n-size").doesNotContain("context");
+            assertThat(onTerminal(command)).contains("@@ -1,2 +1,2 @@\n context\n-size");
+        }
     }
 
     @Test

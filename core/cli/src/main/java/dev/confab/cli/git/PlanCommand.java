@@ -2,6 +2,7 @@ package dev.confab.cli.git;
 
 import dev.confab.cli.ClusterCommand;
 import dev.confab.cli.Diff;
+import dev.confab.cli.DiffContext;
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.Failure;
 import dev.confab.cli.RefusedException;
@@ -161,7 +162,7 @@ public final class PlanCommand extends ClusterCommand {
         places.values().removeIf(List::isEmpty);
         return new Report(
                         refusal.isPresent() || (isChecking && differs) ? ExitCode.REFUSED : ExitCode.DONE,
-                        Diff.text(differences) + moves + (refusal.isEmpty() ? summary : ""),
+                        Diff.text(differences, DiffContext.of(program())) + moves + (refusal.isEmpty() ? summary : ""),
                         notes + refusal.map(text -> text + "\n").orElse(""),
                         Json.object()
                                 .with("accepted", refusal.isEmpty())

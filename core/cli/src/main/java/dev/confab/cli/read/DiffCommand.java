@@ -2,6 +2,7 @@ package dev.confab.cli.read;
 
 import dev.confab.cli.ClusterCommand;
 import dev.confab.cli.Diff;
+import dev.confab.cli.DiffContext;
 import dev.confab.cli.PastMoment;
 import dev.confab.cli.Report;
 import dev.confab.cli.client.ApiRequest;
@@ -55,7 +56,7 @@ public final class DiffCommand extends ClusterCommand {
                 sides.changes().stream().filter(this::differsInPlaintext).toList();
         List<DifferenceView> diffs = List.of(sides.with(sides.from(), sides.to(), changes));
         var json = Json.object("from", sides.from(), "to", sides.to(), "changes", Diff.json(diffs));
-        Report report = Report.done(Diff.text(diffs), json.withAll(Diff.effects(diffs)));
+        Report report = Report.done(Diff.text(diffs, DiffContext.of(program())), json.withAll(Diff.effects(diffs)));
         return report.with(RolloutNotices.of(cluster, other == null ? List.of(namespace) : List.of(namespace, other)));
     }
 

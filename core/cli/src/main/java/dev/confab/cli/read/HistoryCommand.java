@@ -3,9 +3,11 @@ package dev.confab.cli.read;
 import dev.confab.access.AccessMode;
 import dev.confab.cli.ClusterCommand;
 import dev.confab.cli.Diff;
+import dev.confab.cli.DiffContext;
 import dev.confab.cli.Report;
 import dev.confab.cli.Secrets;
 import dev.confab.cli.Table;
+import dev.confab.cli.TextChange;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.history.AuditChange;
@@ -17,6 +19,7 @@ import dev.confab.internal.api.message.HistoryMessages.CommitView;
 import dev.confab.internal.api.message.HistoryMessages.Hole;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.Members;
+import dev.confab.internal.text.ShellLine;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -55,6 +58,11 @@ public final class HistoryCommand extends ClusterCommand {
             paramLabel = "N",
             description = "How many changes, 1 to 1000; 20 by default.")
     private int last = 20;
+
+    @Option(
+            names = "--lines",
+            description = "Print the changed lines of texts, which may show secrets; by default they are counted.")
+    private boolean isShowingLines;
 
     private final Table table = new Table("REVISION", "TIME", "AUTHOR", "REASON", "CHANGE");
 
@@ -105,7 +113,7 @@ public final class HistoryCommand extends ClusterCommand {
         rows(
                 List.of(commit.revision(), inSeconds(commit.time()), commit.author(), commit.reason() + note),
                 Stream.concat(
-                                steps.stream().map(step -> HistoryRow.ofValue(name, commit.revision(), step, secrets)),
+                                steps.stream().map(step -> valueRow(name, commit.revision(), step, secrets)),
                                 Diff.sentences(commit.moves(), commit.expiries())
                                         .map(HistoryRow::of))
                         .toList());
@@ -140,13 +148,27 @@ public final class HistoryCommand extends ClusterCommand {
                 : Json.copyOf(change).withAll(Secrets.GUESSED.change(change.key(), change.before(), change.after()));
     }
 
-    private static HistoryRow row(long revision, AuditChange change) {
-        if (!change.what().equals("value") || hasOnlyPlaceholders(change)) {
-            return HistoryRow.of(sentence(change));
-        }
+    private HistoryRow row(long revision, AuditChange change) {
         ChangeView values = new ChangeView(change.key(), change.before(), change.after());
-        return HistoryRow.ofValue(change.namespace(), revision, values, Secrets.GUESSED)
-                .withNamespace(change.namespace());
+        if (change.what().equals("value") && !hasOnlyPlaceholders(change)) {
+            return valueRow(change.namespace(), revision, values, Secrets.GUESSED)
+                    .withPrefix(change.namespace());
+        }
+        if (change.what().equals("candidate") && TextChange.isShownByLine(values, Secrets.GUESSED)) {
+            return textRow(values, "confab rollout show ID").withPrefix("candidate " + change.namespace());
+        }
+        return HistoryRow.of(sentence(change));
+    }
+
+    private HistoryRow valueRow(String name, long revision, ChangeView change, Secrets secrets) {
+        return TextChange.isShownByLine(change, secrets)
+                ? textRow(
+                        change, ShellLine.of("confab diff", name, Long.toString(revision - 1), Long.toString(revision)))
+                : HistoryRow.of(secrets.sentence(change.key(), change.before(), change.after()));
+    }
+
+    private HistoryRow textRow(ChangeView text, String command) {
+        return isShowingLines ? HistoryRow.ofLines(text, DiffContext.of(program()), command) : HistoryRow.ofCount(text);
     }
 
     /** The key of a grant is a principal, so its name says nothing about secrets. */

@@ -1,10 +1,9 @@
 package dev.confab.cli.read;
 
-import dev.confab.cli.Secrets;
+import dev.confab.cli.DiffContext;
 import dev.confab.cli.TextChange;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.text.Escapes;
-import dev.confab.internal.text.ShellLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -23,17 +22,23 @@ record HistoryRow(String sentence, Supplier<List<String>> details) {
         return new HistoryRow(sentence, List::of);
     }
 
-    static HistoryRow ofValue(String namespace, long revision, ChangeView change, Secrets secrets) {
-        if (!TextChange.isShownByLine(change, secrets)) {
-            return of(secrets.sentence(change.key(), change.before(), change.after()));
-        }
-        String verb = change.before().isEmpty() ? "added" : change.after().isEmpty() ? "removed" : "changed";
-        String command = ShellLine.of("confab diff", namespace, Long.toString(revision - 1), Long.toString(revision));
-        return new HistoryRow(change.key() + ": (" + verb + ")", () -> excerpt(TextChange.of(change), command));
+    /** A text of several lines, of which no line is shown. */
+    static HistoryRow ofCount(ChangeView text) {
+        return new HistoryRow(title(text), () -> List.of(TextChange.count(text) + "; --lines shows them"));
     }
 
-    HistoryRow withNamespace(String namespace) {
-        return new HistoryRow(namespace + " " + sentence, details);
+    /** A text of several lines, with the start of its diff and then the command that shows all. */
+    static HistoryRow ofLines(ChangeView text, DiffContext context, String command) {
+        return new HistoryRow(title(text), () -> excerpt(TextChange.of(text, context), command));
+    }
+
+    HistoryRow withPrefix(String prefix) {
+        return new HistoryRow(prefix + " " + sentence, details);
+    }
+
+    private static String title(ChangeView text) {
+        String verb = text.before().isEmpty() ? "added" : text.after().isEmpty() ? "removed" : "changed";
+        return text.key() + ": (" + verb + ")";
     }
 
     private static List<String> excerpt(TextChange text, String command) {
