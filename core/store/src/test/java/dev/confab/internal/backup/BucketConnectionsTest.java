@@ -240,7 +240,10 @@ final class BucketConnectionsTest {
             Future<Void> upload = upload(server, 0);
             try (Socket socket = container.accept()) {
                 readHeaders(socket);
-                write(socket, "HTTP/1.0 200 OK\r\n\r\n{\"AccessKeyId\": \"task\", \"SecretAccessKey\": \"b\"}");
+                write(socket, """
+                        HTTP/1.0 200 OK\r
+                        \r
+                        {"AccessKeyId": "task", "SecretAccessKey": "b", "Token": "c", "Expiration": "2200-01-01T00:00:00Z"}""");
             }
             assertThat(answerInTunnel(proxy, STS_ANSWER.replace("WithWebIdentity", "")))
                     .contains("Credential=task/")
