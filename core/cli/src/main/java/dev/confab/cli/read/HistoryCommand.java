@@ -155,7 +155,7 @@ public final class HistoryCommand extends ClusterCommand {
                     .withPrefix(change.namespace());
         }
         if (change.what().equals("candidate") && TextChange.isShownByLine(values, Secrets.GUESSED)) {
-            return textRow(values, "confab rollout show ID").withPrefix("candidate " + change.namespace());
+            return textRow(values, "confab history --json -n " + last).withPrefix("candidate " + change.namespace());
         }
         return HistoryRow.of(sentence(change));
     }
