@@ -35,8 +35,8 @@ import picocli.CommandLine.ScopeType;
             "",
             "An option for connecting, or --key-file, that is not given comes from the environment (CONFAB_SEEDS,",
             "CONFAB_TLS_KEY, ...), then from the file of --config (confab.seeds, confab.tls.key, ...).",
-            "--timeout has only CONFAB_TIMEOUT. --listen, --advertise, --json and a command's own options have neither,",
-            "unless the command's help says so.",
+            "Only node and agent take --listen, --advertise and their own settings from there.",
+            "--timeout has only CONFAB_TIMEOUT. Other options have neither, unless their help says so.",
             "",
             "Exit codes: 0 done, 1 refused or conflict, 2 wrong arguments, 3 no quorum."
         })
