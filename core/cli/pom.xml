@@ -137,6 +137,7 @@
             <testInclude>dev/confab/faulttest/process/PodProgram.java</testInclude>
             <testInclude>dev/confab/fixtures/**</testInclude>
             <testInclude>dev/confab/testing/GeneratedTable.java</testInclude>
+            <testInclude>dev/confab/testing/LogCapture.java</testInclude>
             <testInclude>dev/confab/testing/Members.java</testInclude>
             <testInclude>dev/confab/testing/FakeS3.java</testInclude>
             <testInclude>dev/confab/testing/Minio.java</testInclude>

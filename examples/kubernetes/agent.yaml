@@ -6,6 +6,7 @@
 #
 # nginx is not root, so nginx.conf needs "listen 8080", and its logs and *_temp_path in a writable place such as /tmp.
 # It must not set "pid": -g does that, so that no new file can hide nginx from the reload.
+# The agent writes the file before nginx starts, so a new pod shows a pending restart until the agent has reloaded nginx once.
 # The agent runs nginx for the check, so its image has both: add nginx to the Dockerfile beside this file.
 apiVersion: cert-manager.io/v1
 kind: Certificate

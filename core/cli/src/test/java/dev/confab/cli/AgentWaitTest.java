@@ -6,7 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.model.ImportMode;
+import dev.confab.rollout.RolloutPhase;
+import dev.confab.rollout.Step;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,7 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code --wait} says of an agent whose commands take time. */
+/** What {@code --wait} says of an agent whose commands take time, or whose program is down. */
 @DisabledOnOs(OS.WINDOWS)
 @Tag("slow")
 final class AgentWaitTest {
@@ -44,6 +49,56 @@ final class AgentWaitTest {
             // then
             assertThat(rollback.exitCode()).as(rollback.err()).isZero();
             assertThat(file).content().contains("a: 1");
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try") // the agent only has to run
+    void shouldReportAPendingRestartUntilTheProgramRuns(@TempDir Path home) throws IOException {
+        // given
+        shop.map("down").put("a", "1").join();
+        Path pid = home.resolve("pid");
+        String reload = "--reload=test -e " + pid + " || touch \"$CONFAB_NOT_RUNNING\"";
+        try (RunningAgent agent = RunningAgent.start(shop, "down", "--to=" + home.resolve("a.yaml"), reload)) {
+            await().atMost(PATIENCE).until(() -> shop.run("status").out().contains("a of down"));
+
+            // when
+            Ended put = shop.run("put", "down", "b", "2", "--wait");
+
+            // then
+            assertThat(put.exitCode()).as(put.err()).isZero();
+            assertThat(put.err()).contains("a.yaml", "finds no running program");
+
+            // when
+            Files.createFile(pid);
+
+            // then
+            await().atMost(PATIENCE).until(() -> !shop.run("status").out().contains("of down"));
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try") // the agent only has to run
+    void shouldLetARolloutPassAProgramThatIsDownAndSaySo(@TempDir Path home) {
+        // given
+        shop.map("staged").put("a", "1").join();
+        try (RunningAgent agent = RunningAgent.start(
+                shop, "staged", "--to=" + home.resolve("a.yaml"), "--reload=touch \"$CONFAB_NOT_RUNNING\"")) {
+            await().atMost(PATIENCE).until(() -> shop.run("status").out().contains("a of staged"));
+
+            // when
+            String id = shop.node()
+                    .rollout()
+                    .put("staged", "a", "2")
+                    .steps(Step.nodes(1))
+                    .observe(Duration.ofSeconds(1))
+                    .start()
+                    .join();
+
+            // then
+            await().atMost(PATIENCE)
+                    .until(() -> shop.node().rollout(id).status().phase() == RolloutPhase.PROMOTED);
+            assertThat(shop.node().rollout(id).status().note()).contains("not tried, needs a restart");
         }
     }
 }

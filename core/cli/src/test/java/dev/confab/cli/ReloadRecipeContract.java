@@ -68,6 +68,7 @@ abstract class ReloadRecipeContract {
         assertAccepted("second");
 
         awaitAnswer("second");
+        assertThat(unloadedMark()).doesNotExist();
     }
 
     @Test
@@ -89,6 +90,17 @@ abstract class ReloadRecipeContract {
         assertAccepted("first");
 
         assertThat(log()).contains("is not running");
+        assertThat(unloadedMark()).exists();
+    }
+
+    @Test
+    void shouldPassWithoutAnAgentWhileTheProgramIsDown() throws IOException {
+        Process script = start(RECIPES + "/" + recipe());
+
+        await().atMost(PATIENCE).until(() -> !script.isAlive());
+
+        assertThat(script.exitValue()).isZero();
+        assertThat(log()).hasLineCount(1).contains("is not running");
     }
 
     @Test
@@ -100,6 +112,7 @@ abstract class ReloadRecipeContract {
         assertAccepted("second");
 
         assertThat(log()).contains("is not running");
+        assertThat(unloadedMark()).exists();
     }
 
     static ServerSocket occupyPort() throws IOException {
@@ -108,6 +121,10 @@ abstract class ReloadRecipeContract {
 
     Path file() {
         return home.resolve("program.conf");
+    }
+
+    private Path unloadedMark() {
+        return home.resolve(".program.conf.confab-unloaded");
     }
 
     void startProgram(String command) throws IOException {

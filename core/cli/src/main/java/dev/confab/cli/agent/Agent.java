@@ -54,6 +54,7 @@ final class Agent implements BeanContainer, AutoCloseable {
     private long pauseEndNanos = System.nanoTime(); // this and the next two are confined to the thread
     private @Nullable LayeredValues rendered;
     private Future<?> timer = CompletableFuture.completedFuture(null);
+    private volatile List<PendingRestart> restarts = List.of();
     private volatile boolean isStarted;
     private volatile boolean isReady;
 
@@ -96,7 +97,7 @@ final class Agent implements BeanContainer, AutoCloseable {
             update();
             Duration longest = view.present() == rendered ? COMPARE_INTERVAL : PAUSE;
             long delayNanos =
-                    groups.stream().mapToLong(FileGroup::nanosUntilRetry).reduce(longest.toNanos(), Math::min);
+                    groups.stream().mapToLong(FileGroup::nanosUntilDue).reduce(longest.toNanos(), Math::min);
             timer.cancel(false);
             timer = thread.schedule(this::updateAndSetTimer, delayNanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
@@ -146,6 +147,7 @@ final class Agent implements BeanContainer, AutoCloseable {
                     .beans()
                     .replace(file, file.values(), file.finish().stream().toList());
         }
+        restarts = files.stream().flatMap(ManagedFile::pendingRestarts).toList();
         isReady = files.stream().allMatch(ManagedFile::isWritten);
         isStarted = true;
     }
@@ -174,6 +176,11 @@ final class Agent implements BeanContainer, AutoCloseable {
         Map<String, Hider> hiders = new HashMap<>();
         files.forEach(file -> hiders.putAll(file.hiders(namespace, keys)));
         return hiders;
+    }
+
+    @Override
+    public List<PendingRestart> pendingRestarts() {
+        return restarts;
     }
 
     /** Ends a command that runs. Its reload is made up for at the next start. */

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,22 +68,29 @@ final class CheckDirectories {
      * @throws RejectedException if no place is writable
      */
     TemporaryDirectory create(Path file) {
+        TemporaryDirectory made = tryCreate(file)
+                .orElseThrow(() -> RejectedException.ofMachine(
+                        "the check needs a private directory, but none can be made in " + places
+                                + "; give --check-directory one that exists and is writable, such as an emptyDir"));
+        if (isInSightOfPrograms(made.path())) {
+            log.warn(
+                    "checking {} in {}, which is below a file's directory; if a program reads that far, give --check-directory",
+                    file,
+                    made.path().getParent());
+        }
+        return made;
+    }
+
+    /** Empty if no place is writable. */
+    Optional<TemporaryDirectory> tryCreate(Path file) {
         for (Path place : places) {
             try {
-                TemporaryDirectory made = temporary(Files.createTempDirectory(place, prefix(file)));
-                if (isInSightOfPrograms(place)) {
-                    log.warn(
-                            "checking {} in {}, which is below a file's directory; if a program reads that far, give --check-directory",
-                            file,
-                            place);
-                }
-                return made;
+                return Optional.of(temporary(Files.createTempDirectory(place, prefix(file))));
             } catch (IOException e) {
                 log.debug("cannot check in {}: {}", place, e.toString());
             }
         }
-        throw RejectedException.ofMachine("the check needs a private directory, but none can be made in " + places
-                + "; give --check-directory one that exists and is writable, such as an emptyDir");
+        return Optional.empty();
     }
 
     /** Deletes those that a killed agent has left for these files. They may hold secrets. */

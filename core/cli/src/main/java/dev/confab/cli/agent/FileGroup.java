@@ -11,15 +11,14 @@ import java.util.stream.Collectors;
 
 /**
  * The files that have the same reload command, or one file without any. They change together or not at all, since a certificate is
- * useless without its key. This class decides when an {@link Installation} is tried. Confined to one thread.
+ * useless without its key. This class decides when an {@link Installation} is tried, and when the reload is
+ * repeated for a program that was not running. Confined to one thread.
  */
 final class FileGroup {
     /** A failure may be temporary. The delay doubles, since reloads are disruptive. */
-    private static final Duration RETRY_MIN = Duration.ofSeconds(2);
-
     private static final Duration RETRY_MAX = Duration.ofHours(1);
 
-    /** After a fault of the machine, such as a full disk: whoever has repaired it should not wait long. */
+    /** After a fault of the machine, such as a full disk, and while the program is down: whoever has repaired it should not wait long. */
     private static final Duration MACHINE_RETRY_MAX = Duration.ofSeconds(30);
 
     /** How often a program is given content that it refuses. */
@@ -35,16 +34,16 @@ final class FileGroup {
 
     private final List<ManagedFile> files;
     private final CheckDirectories checkDirectories;
-    private final LongSupplier nanoTime;
+    private final Backoff retry;
+    private final Backoff repetition;
     private State state = State.CHANGED;
     private int refusals;
-    private long delayNanos;
-    private long retryAtNanos;
 
     private FileGroup(List<ManagedFile> files, CheckDirectories checkDirectories, LongSupplier nanoTime) {
         this.files = files;
         this.checkDirectories = checkDirectories;
-        this.nanoTime = nanoTime;
+        this.retry = new Backoff(nanoTime);
+        this.repetition = new Backoff(nanoTime);
     }
 
     static List<FileGroup> of(List<ManagedFile> all, CheckDirectories checkDirectories, LongSupplier nanoTime) {
@@ -78,17 +77,24 @@ final class FileGroup {
     private void restart(State next) {
         state = next;
         refusals = 0;
-        delayNanos = 0;
-        retryAtNanos = nanoTime.getAsLong();
+        retry.reset();
     }
 
-    /** Brings deleted files back, and installs the content if that is due. Returns whether it has tried to. */
+    /** Brings deleted files back, and installs the content or repeats the reload if that is due. Returns whether it has tried to install. */
     boolean update() throws InterruptedException {
         compareWithDisk();
-        if (state != State.CHANGED && nanosUntilRetry() > 0) {
-            return false;
+        if (state == State.CHANGED || nanosUntilRetry() <= 0) {
+            install();
+            return true;
+        } else if (nanosUntilRepetition() <= 0) {
+            repeatReload();
         }
-        Outcome outcome = new Installation(files, checkDirectories).run();
+        return false;
+    }
+
+    private void install() throws InterruptedException {
+        Installation installation = new Installation(files, checkDirectories);
+        Outcome outcome = installation.run();
         if (outcome == Outcome.INSTALLED) {
             state = State.INSTALLED;
         } else if (outcome == Outcome.REFUSED_BY_PROGRAM && ++refusals >= REFUSALS_MAX) {
@@ -96,7 +102,18 @@ final class FileGroup {
         } else {
             retryLater(outcome == Outcome.BLOCKED ? MACHINE_RETRY_MAX : RETRY_MAX);
         }
-        return true;
+        if (outcome == Outcome.INSTALLED && installation.hasRunReload()) {
+            repetition.reset();
+            repetition.postpone(MACHINE_RETRY_MAX);
+        } else if (nanosUntilRepetition() <= 0) {
+            repeatReload(); // as after a start with a corrected command
+        }
+    }
+
+    /** Only a reload that passes shows that the program has the files: it may have been running all the time. */
+    private void repeatReload() throws InterruptedException {
+        boolean hasPassed = new Installation(files, checkDirectories).repeatReload();
+        repetition.postpone(hasPassed ? MACHINE_RETRY_MAX : RETRY_MAX);
     }
 
     private void compareWithDisk() throws InterruptedException {
@@ -105,7 +122,7 @@ final class FileGroup {
         if (!rewritten.isEmpty()
                 && !new Installation(files, checkDirectories).reloadFor(rewritten)
                 && state != State.CHANGED) {
-            retryLater(RETRY_MIN);
+            retryLater(Backoff.DELAY_MIN);
         }
     }
 
@@ -121,14 +138,25 @@ final class FileGroup {
 
     private void retryLater(Duration longest) {
         state = State.RETRYING;
-        delayNanos = Math.min(Math.max(2 * delayNanos, RETRY_MIN.toNanos()), longest.toNanos());
-        retryAtNanos = nanoTime.getAsLong() + delayNanos;
+        retry.postpone(longest);
     }
 
-    /** {@code Long.MAX_VALUE} if none is planned. A retry replaces no edit, which may be the emergency fix for this very failure. */
-    long nanosUntilRetry() {
-        boolean isPlanned = state == State.RETRYING
-                && files.stream().allMatch(file -> file.target().drift() == null);
-        return isPlanned ? retryAtNanos - nanoTime.getAsLong() : Long.MAX_VALUE;
+    /** {@code Long.MAX_VALUE} if nothing is planned. */
+    long nanosUntilDue() {
+        return Math.min(nanosUntilRetry(), nanosUntilRepetition());
+    }
+
+    private long nanosUntilRetry() {
+        return state == State.RETRYING && isUnedited() ? retry.nanosLeft() : Long.MAX_VALUE;
+    }
+
+    private long nanosUntilRepetition() {
+        boolean isPlanned = files.stream().anyMatch(ManagedFile::isUnloaded) && isUnedited();
+        return isPlanned ? repetition.nanosLeft() : Long.MAX_VALUE;
+    }
+
+    /** An edit may be the emergency fix for this very failure, so no retry replaces it. It is unchecked, so no repetition loads it. */
+    private boolean isUnedited() {
+        return files.stream().allMatch(file -> file.target().drift() == null);
     }
 }

@@ -5,7 +5,6 @@ import dev.confab.internal.settings.BeanRejections.Blame;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,12 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** One attempt to give a group's files their content: check all, write all, rename all, reload. The first failure ends it. Used once. */
 final class Installation {
-    private static final String GROUP_ADVICE =
-            "the group's new files are beside $CONFAB_FILE, and the live paths hold the old ones";
-
     enum Outcome {
         INSTALLED,
         FAILED,
@@ -35,7 +32,7 @@ final class Installation {
 
     private final List<ManagedFile> files;
     private final CheckDirectories checkDirectories;
-    private final Optional<ShellCommand> reload;
+    private final Optional<ReloadCommand> reload;
     private final List<ManagedFile> changed = new ArrayList<>();
     private final Map<ManagedFile, RejectedException> failures = new HashMap<>();
     private int reloads;
@@ -43,8 +40,10 @@ final class Installation {
     Installation(List<ManagedFile> files, CheckDirectories checkDirectories) {
         this.files = files;
         this.checkDirectories = checkDirectories;
-        this.reload =
-                files.stream().flatMap(file -> file.reload().stream()).max(Comparator.comparing(ShellCommand::timeout));
+        this.reload = files.stream()
+                .flatMap(file -> file.reload().stream())
+                .max(Comparator.comparing(ShellCommand::timeout))
+                .map(command -> new ReloadCommand(command, checkDirectories));
     }
 
     /** Also tells each file its result. */
@@ -69,6 +68,18 @@ final class Installation {
         return reload.isEmpty() || (forEach(rewritten, file -> file.target().backUp()) && reload());
     }
 
+    /** For files that the program has not loaded: it may run by now. Returns whether the command has passed. Undoes nothing. */
+    boolean repeatReload() throws InterruptedException {
+        boolean hasPassed = reload(unloaded());
+        failures.forEach((file, reason) ->
+                Log.of(Agent.class).warn("the program has not loaded {} yet: {}", file.path(), reason.getMessage()));
+        return hasPassed;
+    }
+
+    boolean hasRunReload() {
+        return reloads > 0;
+    }
+
     private void compare(ManagedFile file) throws IOException {
         if (!file.target().begin(file.content())) {
             changed.add(file);
@@ -85,7 +96,9 @@ final class Installation {
         try (TemporaryDirectory directory = checkDirectories.create(files.get(0).path())) {
             Mirror mirror = Mirror.of(files, directory.path());
             return forEach(
-                    checked, file -> check(file, mirror.placeOf(file.target().path())));
+                    checked,
+                    file -> new FileCheck(file, changed)
+                            .run(mirror.placeOf(file.target().path())));
         } catch (IOException | UncheckedIOException e) {
             return fail(
                     changed,
@@ -93,25 +106,6 @@ final class Installation {
                             + "); free some space, or give --check-directory"));
         } catch (RejectedException e) {
             return fail(changed, e);
-        }
-    }
-
-    /** An unchanged file may include a changed one, so it is checked too. That does not count if it fails without the change as well. */
-    private void check(ManagedFile file, Path candidate) throws InterruptedException {
-        ShellCommand command = file.check().orElseThrow();
-        Optional<RejectedException> failure = command.run(candidate);
-        if (failure.isEmpty()) {
-            if (!Files.exists(candidate)) { // a check such as "! grep" passes then
-                throw RejectedException.ofMachine(
-                        "$CONFAB_FILE was deleted during the check; run only one agent for a file");
-            }
-        } else if (changed.contains(file) || command.run(file.path()).isEmpty()) {
-            throw files.size() == 1 ? failure.get() : failure.get().with(GROUP_ADVICE);
-        } else {
-            Log.of(Agent.class)
-                    .warn(
-                            "{} fails its check with and without this change, so that check does not stop it",
-                            file.path());
         }
     }
 
@@ -127,18 +121,35 @@ final class Installation {
 
     /** Also makes up for a reload that was cut short. */
     private boolean reload() throws InterruptedException {
-        List<ManagedFile> due = due();
+        return reload(due());
+    }
+
+    private boolean reload(List<ManagedFile> due) throws InterruptedException {
         if (due.isEmpty()) {
             return true;
         }
         reloads++;
-        Optional<RejectedException> failure =
-                reload.orElseThrow().run(due.get(0).path());
-        if (failure.isPresent()) {
-            return fail(due, failure.get());
+        try {
+            return onReloaded(due, reload.orElseThrow().run(due.get(0).path()));
+        } catch (RejectedException e) {
+            return fail(due, e);
         }
-        Log.of(Agent.class).info("ran the reload command for {}", due.get(0).path());
-        return forEach(due, file -> file.target().onReloaded());
+    }
+
+    /** One reload serves the whole group, so also the files that have waited for the program. */
+    private boolean onReloaded(List<ManagedFile> due, ReloadCommand.Result result) throws InterruptedException {
+        Path path = due.get(0).path();
+        if (result == ReloadCommand.Result.RELOADED) {
+            Log.of(Agent.class).info("ran the reload command for {}", path);
+        } else if (!due().isEmpty()) { // not for each repetition
+            Log.of(Agent.class)
+                    .warn(
+                            "the reload command for {} found no running program; if it does run, correct the command's pid file, socket or URL",
+                            path);
+        }
+        return forEach(
+                Stream.concat(due.stream(), unloaded().stream()).distinct().toList(),
+                file -> file.target().onReloaded(result));
     }
 
     /** The old files come back, and the command runs for them: it may have stopped the program. */
@@ -151,7 +162,7 @@ final class Installation {
             }
         });
         changed.addAll(restored);
-        boolean hasOfferedNewFiles = reloads > 0;
+        boolean hasOfferedNewFiles = hasRunReload();
         if (!restored.isEmpty() && reload() && hasOfferedNewFiles) {
             return Outcome.REFUSED_BY_PROGRAM;
         }
@@ -163,6 +174,10 @@ final class Installation {
         return files.stream()
                 .filter(file -> reload.isPresent() && file.target().isReloadDue())
                 .toList();
+    }
+
+    private List<ManagedFile> unloaded() {
+        return files.stream().filter(ManagedFile::isUnloaded).toList();
     }
 
     private void rejectTheOthers() {

@@ -1,5 +1,6 @@
 package dev.confab.cli.agent;
 
+import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.replica.Hider;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +43,7 @@ final class ManagedFile {
     private volatile Set<String> keysRead = Set.of();
     private volatile @Nullable LayeredValues values; // of its layers
     private @Nullable LayeredValues lastGood;
+    private @Nullable LayeredValues lastLoaded; // by the program; null if unknown
     private byte @Nullable [] content;
     private @Nullable String secretKey;
     private boolean hasWarnedOfTypes;
@@ -144,6 +147,9 @@ final class ManagedFile {
         if (rejection == null) {
             lastGood = values;
         }
+        if (!isUnloaded()) {
+            lastLoaded = lastGood;
+        }
         RejectedException drift = target.drift();
         return drift != null
                 ? Optional.of(new Failure(
@@ -170,10 +176,39 @@ final class ManagedFile {
     }
 
     private Set<String> changedSince(@Nullable LayeredValues good) {
-        Set<String> changed = new HashSet<>(values().keysInOrder());
-        changed.addAll(good == null ? Set.of() : good.keysInOrder());
-        changed.removeIf(key -> !reads(key) || (good != null && Objects.equals(good.value(key), values().value(key))));
+        return changed(good, values());
+    }
+
+    private Set<String> changed(@Nullable LayeredValues before, LayeredValues after) {
+        Set<String> changed = new HashSet<>(after.keysInOrder());
+        changed.addAll(before == null ? Set.of() : before.keysInOrder());
+        changed.removeIf(key -> !reads(key) || (before != null && Objects.equals(before.value(key), after.value(key))));
         return changed;
+    }
+
+    /** Whether the file waits for a program that its reload command has not found. */
+    boolean isUnloaded() {
+        return options.reload() != null && target.isUnloaded();
+    }
+
+    /** After {@link #finish}: the keys that the file has and the program may lack. All, if it is not known which they are. */
+    Stream<PendingRestart> pendingRestarts() {
+        LayeredValues written = lastGood;
+        if (written == null || !isUnloaded()) {
+            return Stream.empty();
+        }
+        Set<String> keys = changed(lastLoaded, written);
+        String bean = path + " (its reload command finds no running program)";
+        return (keys.isEmpty() ? changed(null, written) : keys)
+                .stream().sorted().map(key -> new PendingRestart(namespaceOf(key, written), key, bean));
+    }
+
+    /** The higher of the layers that had and have the key: that is where it was written or removed. */
+    private String namespaceOf(String key, LayeredValues written) {
+        int layer = Math.min(
+                written.layerOf(key),
+                Objects.requireNonNullElse(lastLoaded, written).layerOf(key));
+        return written.namespaces().get(layer);
     }
 
     /** Whether a change of that key in that namespace can change the file. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.Confab;
+import dev.confab.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a check finds, and where. */
 @DisabledOnOs(OS.WINDOWS)
@@ -71,8 +74,69 @@ final class CheckTest {
         assertThat(group.putAll(Map.of("conf", "second", "other", "second"))).isEmpty();
         assertThat(bench.read("live")).isEqualTo("first");
 
-        assertThat(group.put("conf", "third")).contains("beside $CONFAB_FILE", "the live paths hold the old ones");
+        assertThat(group.put("conf", "third")).contains("conf, which has the old content");
         assertThat(bench.read("conf")).isEqualTo("second");
+    }
+
+    @Test
+    void shouldSayWhatToWriteForALivePathInTheCommand() throws Exception {
+        Files.createDirectory(home.resolve("the keys"));
+        List<String> other = List.of("to=~/the keys/other", "key=other", "reload=true");
+        String check = "check=cmp -s \"$CONFAB_FILE\" ";
+        String advised = "\"$(dirname \"$CONFAB_FILE\")\"'/the keys/other'";
+
+        SteppedGroup live = new SteppedGroup(
+                bench, List.of("to=~/conf", "key=conf", "reload=true", check + "'~/the keys/other'"), other);
+        SteppedGroup corrected =
+                new SteppedGroup(bench, List.of("to=~/conf", "key=conf", "reload=true", check + advised), other);
+
+        assertThat(live.problems())
+                .contains("the check names " + home + "/the keys/other", "write " + advised + " instead");
+        assertThat(corrected.problems()).isEmpty();
+    }
+
+    @Test
+    void shouldWarnOfALivePathInTheFileAlthoughTheCheckPasses() throws Exception {
+        bench.own.put("conf", "include " + home + "/other.bak;").join();
+        try (LogCapture log = new LogCapture()) {
+            SteppedGroup group = new SteppedGroup(
+                    bench,
+                    List.of("to=~/conf", "key=conf", "reload=true", "check=true"),
+                    List.of("to=~/other", "key=other", "reload=true"));
+            group.put("conf", "include " + home + "/other;");
+            assertThat(log.lines()).isEmpty();
+
+            assertThat(group.put("other", "second")).isEmpty();
+
+            assertThat(log.lines())
+                    .singleElement()
+                    .asString()
+                    .contains("has passed its check", "the relative path other instead");
+        }
+    }
+
+    @Test
+    void shouldSuspectAHiddenLivePathOnlyIfAnotherFileChanges() throws Exception {
+        SteppedGroup group = new SteppedGroup(
+                bench,
+                List.of("to=~/conf", "key=conf", "reload=true", "check=grep -q first \"$CONFAB_FILE\""),
+                List.of("to=~/other", "key=other", "reload=true"));
+
+        assertThat(group.put("conf", "bad")).endsWith("the agent's log has the output");
+        assertThat(group.put("other", "second")).contains("if the check reads " + home + "/other", "/other instead");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"echo more >>, in the reload command", "chmod 644, give --mode"})
+    void shouldWarnOfACheckThatChangesItsCopy(String command, String advice) throws Exception {
+        try (LogCapture log = new LogCapture()) {
+            SteppedGroup group =
+                    new SteppedGroup(bench, List.of("to=~/conf", "key=conf", "check=" + command + " \"$CONFAB_FILE\""));
+
+            assertThat(group.problems()).isEmpty();
+            assertThat(log.lines()).singleElement().asString().contains("only a copy", advice);
+            assertThat(bench.read("conf")).isEqualTo("first");
+        }
     }
 
     @Test

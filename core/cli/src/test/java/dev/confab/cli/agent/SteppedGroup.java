@@ -52,6 +52,14 @@ final class SteppedGroup {
         return problems();
     }
 
+    /** As {@code namespace:key}. */
+    List<String> pendingRestarts() {
+        return settings.files().stream()
+                .flatMap(ManagedFile::pendingRestarts)
+                .map(restart -> restart.namespace() + ":" + restart.key())
+                .toList();
+    }
+
     /** What the node would report; empty if all is well. */
     String problems() {
         return settings.files().stream()
