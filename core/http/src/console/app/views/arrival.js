@@ -2,7 +2,7 @@
 import { h } from '../preact.js';
 import { useApi } from '../api.js';
 import { all, badge, count, link, loaded, note, row, table } from '../ui.js';
-import { hiddenWarnings, isAmongHidden, mayHelp, restartState } from './untaken.js';
+import { hiddenWarnings, isAmongHidden, restartDetails, restartState } from './untaken.js';
 
 /** @param {import('../ui.js').ViewProps} props */
 export function Arrival({ at: { revision, ns, also } }) {
@@ -19,13 +19,7 @@ export function Arrival({ at: { revision, ns, also } }) {
                 ...restarts
                     .filter((each) => !ns || namespaces.includes(each.namespace))
                     .filter((each) => !isAmongHidden(hiddenKeys, each.node, each))
-                    .map((each) => [
-                        each.node,
-                        badge('warn', restartState(each.bean)),
-                        mayHelp(each.bean)
-                            ? `${each.bean} takes ${each.key} of ${each.namespace} only at the start`
-                            : `${each.key} of ${each.namespace}: ${each.bean}`,
-                    ]),
+                    .map((each) => [each.node, badge('warn', restartState(each.bean)), restartDetails(each)]),
                 ...pending.map((node) => [node, badge('info', 'not yet'), '']),
                 ...[...silent, ...vanished].map((node) => [
                     node,

@@ -30,11 +30,26 @@ export function restartState(bean) {
     if (!mayHelp(bean)) {
         return 'does not take it';
     }
+    if (isProgramDown(bean)) {
+        return 'was not reloaded';
+    }
     return bean.endsWith(' (possibly)') ? 'may need a restart' : 'needs a restart';
 }
 
+/** @param {Api['Restart']} restart */
+export function restartDetails({ namespace, key, bean }) {
+    return mayHelp(bean) && !isProgramDown(bean)
+        ? `${bean} takes ${key} of ${namespace} only at the start`
+        : `${key} of ${namespace}: ${bean}`;
+}
+
 /** @param {string} bean */
-export function mayHelp(bean) {
+function isProgramDown(bean) {
+    return bean.endsWith(' (its reload command finds no running program)');
+}
+
+/** @param {string} bean */
+function mayHelp(bean) {
     return !bean.endsWith(' (a restart does not help)');
 }
 

@@ -60,20 +60,20 @@ final class AgentWaitTest {
         Path pid = home.resolve("pid");
         String reload = "--reload=test -e " + pid + " || touch \"$CONFAB_NOT_RUNNING\"";
         try (RunningAgent agent = RunningAgent.start(shop, "down", "--to=" + home.resolve("a.yaml"), reload)) {
-            await().atMost(PATIENCE).until(() -> shop.run("status").out().contains("a of down"));
+            await().atMost(PATIENCE).until(() -> shop.run("status").out().contains("is pending for " + home));
 
             // when
             Ended put = shop.run("put", "down", "b", "2", "--wait");
 
             // then
             assertThat(put.exitCode()).as(put.err()).isZero();
-            assertThat(put.err()).contains("a.yaml", "finds no running program");
+            assertThat(put.err()).contains("a.yaml", "finds no running program", "start the program");
 
             // when
             Files.createFile(pid);
 
             // then
-            await().atMost(PATIENCE).until(() -> !shop.run("status").out().contains("of down"));
+            await().atMost(PATIENCE).until(() -> !shop.run("status").out().contains(home.toString()));
         }
     }
 
@@ -84,7 +84,7 @@ final class AgentWaitTest {
         shop.map("staged").put("a", "1").join();
         try (RunningAgent agent = RunningAgent.start(
                 shop, "staged", "--to=" + home.resolve("a.yaml"), "--reload=touch \"$CONFAB_NOT_RUNNING\"")) {
-            await().atMost(PATIENCE).until(() -> shop.run("status").out().contains("a of staged"));
+            await().atMost(PATIENCE).until(() -> shop.run("status").out().contains("is pending for " + home));
 
             // when
             String id = shop.node()

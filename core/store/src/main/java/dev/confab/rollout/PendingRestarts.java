@@ -30,6 +30,11 @@ public record PendingRestarts(List<Key> keys, List<String> silent) {
         public boolean mayHelp() {
             return RestartMark.mayHelp(bean);
         }
+
+        /** Returns true if {@link #bean} is a file that an agent has written, and whose reload command finds no running program. */
+        public boolean isProgramDown() {
+            return RestartMark.isNotRunning(bean);
+        }
     }
 
     public PendingRestarts {

@@ -7,6 +7,7 @@ import dev.confab.internal.settings.BeanRejections;
 import dev.confab.internal.settings.BeanRejections.Failure;
 import dev.confab.internal.settings.HigherLayers;
 import dev.confab.internal.state.KeyGroups;
+import dev.confab.internal.state.rollout.RestartMark;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -198,7 +199,7 @@ final class ManagedFile {
             return Stream.empty();
         }
         Set<String> keys = changed(lastLoaded, written);
-        String bean = path + " (its reload command finds no running program)";
+        String bean = RestartMark.notRunning(path.toString());
         return (keys.isEmpty() ? changed(null, written) : keys)
                 .stream().sorted().map(key -> new PendingRestart(namespaceOf(key, written), key, bean));
     }

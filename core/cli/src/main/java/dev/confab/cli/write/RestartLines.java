@@ -16,7 +16,8 @@ final class RestartLines {
 
     static List<String> of(List<Key> all) {
         return Stream.of(
-                        line(all, Key::isCertain, RestartLines::needsRestart),
+                        line(all, key -> key.isCertain() && !key.isProgramDown(), RestartLines::needsRestart),
+                        line(all, Key::isProgramDown, RestartLines::isNotReloaded),
                         line(all, key -> key.mayHelp() && !key.isCertain(), RestartLines::mayNeedRestart),
                         line(all, key -> !key.mayHelp(), RestartLines::hasNoEffect))
                 .flatMap(line -> line)
@@ -34,6 +35,12 @@ final class RestartLines {
                 + (isOne(keys, Key::node) ? " needs a restart: its " : " need a restart: their ")
                 + (isOneBean ? "bean " : "beans ") + names(keys, Key::bean) + (isOneBean ? " takes " : " take ")
                 + names(keys, Key::key) + " only at the start";
+    }
+
+    private static String isNotReloaded(List<Key> keys) {
+        return "warning: " + names(keys, Key::node) + (isOne(keys, Key::node) ? " has" : " have") + " written "
+                + names(keys, Key::key) + " to " + names(keys, Key::bean)
+                + "; start the program, or correct the command's pid file, socket or URL";
     }
 
     private static String mayNeedRestart(List<Key> keys) {

@@ -77,15 +77,21 @@ record NodeViews(Status own, ClusterReport cluster, PendingRestarts restarts) {
                 "believes every member, not only the voters; it needs 0.3.0 and Tls.voters(...)",
                 new TreeSet<>(unprotected));
         for (PendingRestarts.Key key : restarts.keys()) {
-            String state = key.mayHelp()
-                    ? (key.isCertain() ? " needs" : " may need") + " a restart"
-                    : " has no effect: " + key.bean();
-            String text = key.key() + " of " + key.namespace() + state;
-            nodes.computeIfAbsent(text, any -> new TreeSet<>()).add(key.node());
+            nodes.computeIfAbsent(note(key), any -> new TreeSet<>()).add(key.node());
         }
         return nodes.entrySet().stream()
                 .filter(note -> !note.getValue().isEmpty())
                 .map(note -> NameList.of(note.getValue()) + ": " + note.getKey())
                 .toList();
+    }
+
+    private static String note(PendingRestarts.Key key) {
+        if (key.isProgramDown()) {
+            return "a restart or reload is pending for " + key.bean();
+        }
+        String name = key.key() + " of " + key.namespace();
+        return key.mayHelp()
+                ? name + (key.isCertain() ? " needs" : " may need") + " a restart"
+                : name + " has no effect: " + key.bean();
     }
 }

@@ -8,6 +8,8 @@ public final class RestartMark {
 
     private static final String WITHOUT_EFFECT = " (a restart does not help)";
 
+    private static final String NOT_RUNNING = " (its reload command finds no running program)";
+
     private RestartMark() {}
 
     /** For a bean that has read a value at its start, but is not known to have kept it. */
@@ -22,6 +24,15 @@ public final class RestartMark {
     /** Takes the place of the bean for a key that has no effect, such as one that Quarkus fixes at build time. */
     public static String withoutEffect(String reason) {
         return reason + WITHOUT_EFFECT;
+    }
+
+    /** For a file of an agent that its program has not loaded. */
+    public static String notRunning(String file) {
+        return file + NOT_RUNNING;
+    }
+
+    public static boolean isNotRunning(String bean) {
+        return bean.endsWith(NOT_RUNNING);
     }
 
     public static boolean mayHelp(String bean) {
