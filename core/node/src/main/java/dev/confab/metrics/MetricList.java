@@ -142,6 +142,10 @@ final class MetricList {
                 "phase",
                 RolloutPhase.values(),
                 values::rollouts);
+        counter(
+                "confab_rollout_aborts_total",
+                "Rollouts of the cluster that were aborted since this node first caught up.",
+                node::rolloutAborts);
         gauge(
                 "confab_store_bytes",
                 "Bytes of all keys and values.",

@@ -25,6 +25,7 @@ import dev.confab.internal.local.Readiness;
 import dev.confab.internal.permissions.Permissions;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.rollout.NodeRollouts;
+import dev.confab.internal.rollout.RolloutAborts;
 import dev.confab.internal.rollout.RolloutDriver;
 import dev.confab.internal.settings.LinkedRecords;
 import dev.confab.internal.settings.SettingHub;
@@ -85,6 +86,7 @@ public final class Node implements AutoCloseable {
     private final Liveness liveness;
     private final NodeProblems problems;
     private final LeaderChanges leaderChanges;
+    private final RolloutAborts rolloutAborts;
     private final Surveys surveys;
     private final OverrideLog overrideLog;
     private final WarmUp warmUp;
@@ -135,6 +137,8 @@ public final class Node implements AutoCloseable {
         this.problems = new NodeProblems(
                 context, local, agreement.lifecycle, rollouts, permissions, nodeHealth, agreement.backups);
         this.leaderChanges = new LeaderChanges(network.route::leader);
+        this.rolloutAborts = new RolloutAborts(() -> readiness.isReady() && nodeHealth.isLive());
+        local.replica().observe(rolloutAborts);
         SettingHub settings = reads.settings();
         this.rejectingNodes = RejectingNodes.open(
                 network.gossip, network.transport, () -> settings.rejected().size(), System::nanoTime);
@@ -147,6 +151,7 @@ public final class Node implements AutoCloseable {
                 network.gossip,
                 nodeHealth,
                 leaderChanges,
+                rolloutAborts,
                 reads,
                 agreement.lifecycle,
                 agreement.protocol,
@@ -330,6 +335,10 @@ public final class Node implements AutoCloseable {
 
     public NodeRollouts rollouts() {
         return rollouts;
+    }
+
+    public long rolloutAborts() {
+        return rolloutAborts.count();
     }
 
     /** What can be asked of all nodes. */
