@@ -329,7 +329,7 @@ paths:
       operationId: rollBack
       summary: Writes the values of an earlier moment as a new commit.
       parameters: [{$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
-                   {$ref: '#/components/parameters/IfMatch'}]
+                   {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/withRollouts'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Rollback'}}}}
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/shared-commits/{namespace}:
@@ -354,7 +354,7 @@ paths:
       description: Its keys and lists get their values and places from before it, even if they were changed since. Schemas and expiries do not come back.
       parameters: [{name: revision, in: query, required: true, schema: {$ref: '#/components/schemas/Moment'}, description: It must have changed this namespace.},
                    {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'}, {$ref: '#/components/parameters/dryRun'},
-                   {$ref: '#/components/parameters/IfMatch'}]
+                   {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/withRollouts'}]
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/labels/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
@@ -818,6 +818,7 @@ components:
     force: {name: force, in: query, schema: {type: boolean}, description: Sets the rules though present values break them.}
     because: {name: because, in: query, schema: {type: string}, description: The reason for the history.}
     as: {name: as, in: query, schema: {type: string}, description: 'An author for the history, shown beside who the token is.'}
+    withRollouts: {name: withRollouts, in: query, schema: {type: boolean}, description: Lets If-Match also fail if a rollout in one of the namespaces has started or ended since. Needs a node of 0.8.0.}
     dryRun: {name: dryRun, in: query, schema: {type: boolean}, description: Shows what would happen and writes nothing. Needs only READ.}
     IfMatch:
       name: If-Match
@@ -1292,7 +1293,8 @@ components:
       overrides: {$ref: '#/components/schemas/Texts'},
       changed: {$ref: '#/components/schemas/Authorship'},
       rule: {type: string},
-      temporary: {type: boolean}}}
+      temporary: {type: boolean},
+      scheduled: {$ref: '#/components/schemas/Time', description: 'When a scheduled change next overwrites the key or its list, in its layer or a higher one.'}}}
     Usage: {type: object, additionalProperties: false, required: [keys, silent], properties: {
       keys: {type: array, items: {$ref: '#/components/schemas/KeyReaders'}},
       silent: {type: integer, format: int64, description: 'How many nodes did not answer.'}}}

@@ -25,8 +25,8 @@ public final class Author {
     static {
         AuthorAccess.AUTHOR.register(new AuthorAccess() {
             @Override
-            public Author forCall(Author author, String reason, @Nullable Duration deadline, boolean usesKeys) {
-                WriteContext context = author.context.because(reason).forCall(usesKeys);
+            public Author forCall(Author author, String reason, @Nullable Duration deadline, Rights rights) {
+                WriteContext context = author.context.because(reason).forCall(rights.usesKeys(), rights.mayRead());
                 return new Author(deadline == null ? context : context.within(deadline));
             }
 
@@ -38,6 +38,11 @@ public final class Author {
             @Override
             public void ifSameRollout(Transaction transaction, String namespace, long revision) {
                 transaction.ifSameRollout(namespace, revision);
+            }
+
+            @Override
+            public void ifSameRollouts(Rollback rollback) {
+                rollback.ifSameRollouts();
             }
 
             @Override

@@ -8,12 +8,10 @@ import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
-import dev.confab.internal.state.OutcomeWarnings;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.Rehearsal;
-import dev.confab.internal.write.Warnings;
 import dev.confab.internal.write.WriteDifferences;
 import dev.confab.model.Outcome;
 import java.time.Duration;
@@ -62,13 +60,6 @@ public record DryRun(
                 outcome,
                 Optional.ofNullable(rehearsal.anyFailure()),
                 differences(dryRunEvaluation, encryption, now));
-        if (dryRun.isAccepted()) {
-            OutcomeWarnings.attach(outcome.orElseThrow(), Warnings.of(dryRunEvaluation.result(), command));
-        }
-        if (outcome.orElse(null) instanceof Outcome.Committed committed) {
-            OutcomeWarnings.attach(
-                    committed, Warnings.ofEdits(dryRunEvaluation.before(), dryRunEvaluation.result(), command));
-        }
         return ABORTED.attach(dryRun, dryRunEvaluation.abortedRollouts());
     }
 

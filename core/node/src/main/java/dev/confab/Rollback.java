@@ -57,6 +57,7 @@ public final class Rollback {
 
     private boolean withRules;
     private long unchangedSince = -1;
+    private boolean requiresSameRollouts;
     private WriteContext context;
 
     Rollback(WriteContext context) {
@@ -130,6 +131,11 @@ public final class Rollback {
         }
         unchangedSince = revision;
         return this;
+    }
+
+    /** Lets {@link #ifRevision} also refuse if a rollout in one of the namespaces has started or ended. */
+    void ifSameRollouts() {
+        requiresSameRollouts = true;
     }
 
     /** Writes on behalf of that author. Default: the node's name. */
@@ -221,6 +227,9 @@ public final class Rollback {
             assignments.add(part.values());
             if (!SystemNamespaces.isReserved(name)) {
                 notes.put(name, part.note().text());
+                if (requiresSameRollouts && unchangedSince >= 0) {
+                    conditions.add(new Condition.Unchanged(SystemNamespaces.candidates(name), unchangedSince));
+                }
                 if (part.isWhole()) {
                     addOrder(name, part.then().revision(), conditions, assignments);
                 } else {

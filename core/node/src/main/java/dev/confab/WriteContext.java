@@ -7,15 +7,20 @@ import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
+import dev.confab.internal.state.OutcomeWarnings;
+import dev.confab.internal.state.State;
 import dev.confab.internal.write.BearerToken;
 import dev.confab.internal.write.Encryption;
+import dev.confab.internal.write.OverrideWarnings;
 import dev.confab.internal.write.Rehearsal;
 import dev.confab.internal.write.Requester;
+import dev.confab.internal.write.Warnings;
 import dev.confab.model.Outcome;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param credential null if the node's certificate counts
  * @param keyring the private keys that its writes may use
  * @param checksOwnGrants whether its dry runs check the grants of the node's certificate
+ * @param mayRead the namespaces that the warnings of its writes may tell of
  */
 record WriteContext(
         Node node,
@@ -32,16 +38,17 @@ record WriteContext(
         Duration deadline,
         @Nullable Credential credential,
         Keyring keyring,
-        boolean checksOwnGrants) {
+        boolean checksOwnGrants,
+        Predicate<String> mayRead) {
 
     /** On behalf of the node itself, without a reason. */
     static WriteContext of(Node node, Duration deadline) {
         return new WriteContext(
-                node, Writes.author(node), "", deadline, null, node.reads().keyring(), true);
+                node, Writes.author(node), "", deadline, null, node.reads().keyring(), true, namespace -> true);
     }
 
     WriteContext as(String newAuthor) {
-        return new WriteContext(node, newAuthor, reason, deadline, credential, keyring, checksOwnGrants);
+        return new WriteContext(node, newAuthor, reason, deadline, credential, keyring, checksOwnGrants, mayRead);
     }
 
     WriteContext as(Credential newCredential) {
@@ -50,22 +57,36 @@ record WriteContext(
                     "a token goes only to the voters' certificates, and this node does not know them;"
                             + " start it with Tls.voters(...)");
         }
-        return new WriteContext(node, author, reason, deadline, newCredential, keyring, checksOwnGrants);
+        return new WriteContext(node, author, reason, deadline, newCredential, keyring, checksOwnGrants, mayRead);
     }
 
     WriteContext because(String newReason) {
-        return new WriteContext(node, author, newReason, deadline, credential, keyring, checksOwnGrants);
+        return new WriteContext(node, author, newReason, deadline, credential, keyring, checksOwnGrants, mayRead);
     }
 
     WriteContext within(Duration newDeadline) {
         return new WriteContext(
-                node, author, reason, Writes.requireDeadline(newDeadline), credential, keyring, checksOwnGrants);
+                node,
+                author,
+                reason,
+                Writes.requireDeadline(newDeadline),
+                credential,
+                keyring,
+                checksOwnGrants,
+                mayRead);
     }
 
     /** For an operation of the HTTP API, which checks rights itself. */
-    WriteContext forCall(boolean usesKeys) {
+    WriteContext forCall(boolean usesKeys, Predicate<String> callerMayRead) {
         return new WriteContext(
-                node, author, reason, deadline, credential, usesKeys ? keyring : keyring.locked(), false);
+                node,
+                author,
+                reason,
+                deadline,
+                credential,
+                usesKeys ? keyring : keyring.locked(),
+                false,
+                callerMayRead);
     }
 
     /** For one write or preview. */
@@ -94,7 +115,7 @@ record WriteContext(
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return call.apply(new Requester(author, reason, token));
+        return call.apply(new Requester(author, reason, token, mayRead));
     }
 
     /** As {@link #request}, with a future for the application. */
@@ -116,12 +137,24 @@ record WriteContext(
         Permissions permissions = node.permissions();
         boolean knowsCaller =
                 checksOwnGrants && credential == null && permissions.voters().isSet();
-        return DryRun.of(
+        DryRun dryRun = DryRun.of(
                 command,
                 knowsCaller
                         ? new Rehearsal(evaluation.sentBy(permissions.self(), command), rehearsal.failure())
                         : rehearsal,
                 encryption,
                 permissions.now());
+        if (dryRun.isAccepted()) {
+            addWarnings(dryRun.outcome().orElseThrow(), command, evaluation.before(), evaluation.result());
+        }
+        return dryRun;
+    }
+
+    private void addWarnings(Outcome outcome, Command command, State before, State after) {
+        OutcomeWarnings.attach(outcome, Warnings.of(after, command, mayRead));
+        if (outcome instanceof Outcome.Committed) {
+            OutcomeWarnings.attach(outcome, Warnings.ofEdits(before, after, command));
+        }
+        OutcomeWarnings.attach(outcome, new OverrideWarnings(before, command, mayRead).of(outcome, after));
     }
 }

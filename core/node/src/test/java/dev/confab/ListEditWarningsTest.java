@@ -66,6 +66,7 @@ final class ListEditWarningsTest {
         assertWarns(confab.rollout(rollout.start().join()).promote(), TEXT);
         map.importValues(Map.of("hosts", "a,b"), ImportMode.MERGE).join();
         assertWarns(later(HOUR).putList("app", "hosts", List.of("a")).commit(), TEXT);
+        confab.cancel(confab.pending().get(0)).join();
         assertWarns(
                 map.importValues(Map.of("Hosts[0]", "a"), ImportMode.REPLACE).thenApply(ImportResult::outcome), TEXT);
     }
@@ -103,7 +104,9 @@ final class ListEditWarningsTest {
                         .commit()
                         .join()
                         .warnings())
-                .isEmpty();
+                .singleElement()
+                .asString()
+                .startsWith("scheduled change");
         assertThat(rollout().put("app", "hosts[2]", "z").preview().plan()).anyMatch(line -> line.contains(MIX));
     }
 

@@ -108,7 +108,10 @@ final class ListRuleTest {
         for (int step = 0; step < STEPS; step++) {
             List<String> warnings = random.nextInt(3) == 0 ? letSomethingHappen() : writeWhole(true);
 
-            assertThat(warnings).as(this::story).allMatch(warning -> warning.contains("makes the temporary list"));
+            assertThat(warnings)
+                    .as(this::story)
+                    .allMatch(warning ->
+                            warning.contains("makes the temporary list") || warning.contains("is due to overwrite"));
             assertThat(presentAndFuture()).as(this::story).isSubsetOf(written);
             assertThat(setting.get().hosts()).as(this::story).isIn(written);
             assertThat(node.status().rejectedValues()).as(this::story).isEmpty();

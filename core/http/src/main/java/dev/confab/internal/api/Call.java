@@ -244,7 +244,7 @@ final class Call {
                         caller.author(query.find("as")),
                         query.find("because").orElse(""),
                         timeout.orElse(null),
-                        caller.ownsNode());
+                        new AuthorAccess.Rights(caller.ownsNode(), this::mayRead));
     }
 
     CompletableFuture<Void> readBody() {

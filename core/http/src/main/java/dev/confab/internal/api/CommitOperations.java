@@ -49,8 +49,7 @@ final class CommitOperations {
         String namespace = call.readableNamespace();
         long revision = HistoryOperations.revision(call, namespace, call.query().require("revision"));
         Write write = new Write(call);
-        Rollback rollback = call.author().rollback().to(revision - 1);
-        Conditions.of(call).revision().ifPresent(rollback::ifRevision);
+        Rollback rollback = RollbackOperation.withConditions(call).to(revision - 1);
         changedKeys(call, namespace, revision).forEach((name, keys) -> {
             write.requireWrite(name, keys);
             var moved =

@@ -12,6 +12,7 @@ import dev.confab.internal.schema.Schema;
 import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.ScheduledKeys;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.usage.UsageSurvey;
@@ -19,6 +20,7 @@ import dev.confab.model.VersionedValue;
 import dev.confab.rollout.Usage;
 import dev.confab.schema.KeyRule;
 import dev.confab.schema.Rule;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -54,7 +56,7 @@ final class EntryOperations {
                         .toList(),
                 keys.page().stream()
                         .filter(key -> key.equals(values.counting(key)))
-                        .map(key -> entry(call, values, key))
+                        .map(key -> entry(call, layers, values, key))
                         .toList(),
                 lists(state, values, keys.page()),
                 keys.next());
@@ -155,7 +157,7 @@ final class EntryOperations {
     }
 
     /** A value is masked before it is cut, since half a password is not recognized. */
-    private static EntryView entry(Call call, LayeredValues values, String key) {
+    private static EntryView entry(Call call, List<String> layers, LayeredValues values, String key) {
         String layer = Objects.requireNonNull(values.layerNameOf(key));
         VersionedValue stored = call.state().namespace(layer).get(key).orElseThrow();
         String value = call.shown(layer, key, stored.value());
@@ -175,6 +177,15 @@ final class EntryOperations {
                 overridden,
                 call.authorship(stored.revision()),
                 rule,
-                call.state().namespace(SystemNamespaces.expiry(layer)).value(key) != null);
+                call.state().namespace(SystemNamespaces.expiry(layer)).value(key) != null,
+                firstDue(call.state(), layers.subList(0, layers.indexOf(layer) + 1), key));
+    }
+
+    /** When a scheduled change next concerns the key in one of those layers. */
+    private static Optional<Instant> firstDue(State state, List<String> layers, String key) {
+        return layers.stream()
+                .flatMap(layer -> ScheduledKeys.of(state, layer, List.of(key)))
+                .map(edit -> edit.schedule().due())
+                .min(Comparator.naturalOrder());
     }
 }

@@ -3,7 +3,9 @@ package dev.confab.internal.api;
 import dev.confab.Rollback;
 import dev.confab.access.Right;
 import dev.confab.internal.api.message.WriteMessages.RollbackBody;
+import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.model.Outcome;
+import java.util.Optional;
 
 /** Rolls a namespace back, or some of its keys. */
 final class RollbackOperation {
@@ -13,8 +15,7 @@ final class RollbackOperation {
         String namespace = call.query().part("namespace");
         RollbackBody body = call.body(RollbackBody.class);
         Write write = new Write(call).requireRight(Right.WRITE, namespace);
-        Rollback rollback = call.author().rollback();
-        Conditions.of(call).revision().ifPresent(rollback::ifRevision);
+        Rollback rollback = withConditions(call);
         rollback.to(HistoryOperations.revision(call, namespace, body.to()));
         if (body.keys().isPresent()) { // an empty list must not mean all
             rollback.keys(namespace, body.keys().get().toArray(String[]::new));
@@ -39,5 +40,20 @@ final class RollbackOperation {
                                         .namespace(namespace)
                                         .keys())
                 .answer(outcome);
+    }
+
+    /** Returns a new rollback with the conditions of the request. */
+    static Rollback withConditions(Call call) {
+        Rollback rollback = call.author().rollback();
+        Optional<Long> revision = Conditions.of(call).revision();
+        revision.ifPresent(rollback::ifRevision);
+        if (call.query().is("withRollouts")) {
+            if (revision.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "withRollouts needs If-Match with the position of a dry run, but there was none");
+            }
+            AuthorAccess.AUTHOR.get().ifSameRollouts(rollback);
+        }
+        return rollback;
     }
 }

@@ -66,9 +66,10 @@ final class Routes {
             Route.tagged("/v1/history", "last upTo pageBytes", BLOCKING, HistoryOperations::audit),
             Route.tagged("/v1/history/{namespace}", "key last upTo pageBytes", BLOCKING, HistoryOperations::history),
             Route.tagged("/v1/differences/{namespace}", "from to with", BLOCKING, HistoryOperations::difference),
-            Route.json("POST /v1/rollbacks/{namespace}", "dryRun", WITH_BODY, RollbackOperation::rollback),
+            Route.json("POST /v1/rollbacks/{namespace}", "dryRun withRollouts", WITH_BODY, RollbackOperation::rollback),
             Route.json("GET /v1/shared-commits/{namespace}", "since key", BLOCKING, CommitOperations::shared),
-            Route.json("POST /v1/reverts/{namespace}", "dryRun revision", BLOCKING, CommitOperations::revert),
+            Route.json(
+                    "POST /v1/reverts/{namespace}", "dryRun revision withRollouts", BLOCKING, CommitOperations::revert),
             Route.tagged("/v1/labels/{namespace}", "", MEMORY, LabelOperations::list),
             Route.json("PUT /v1/labels/{namespace}", "label revision move", BLOCKING, LabelOperations::set),
             Route.json("DELETE /v1/labels/{namespace}", "label", BLOCKING, LabelOperations::remove),

@@ -2,6 +2,7 @@ package dev.confab.internal.frontend;
 
 import dev.confab.Author;
 import dev.confab.DryRun;
+import dev.confab.Rollback;
 import dev.confab.Rollout;
 import dev.confab.Transaction;
 import dev.confab.internal.access.ApiAccess;
@@ -10,6 +11,7 @@ import dev.confab.model.Outcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What the operations need of an {@link Author} beyond the API. */
@@ -17,12 +19,19 @@ public interface AuthorAccess {
     ApiAccess<AuthorAccess> AUTHOR = ApiAccess.to(Author.class);
 
     /**
+     * What the caller of an operation may do.
+     *
+     * @param usesKeys whether its writes may decrypt with the node's private keys
+     * @param mayRead the namespaces that the warnings of its writes may tell of
+     */
+    record Rights(boolean usesKeys, Predicate<String> mayRead) {}
+
+    /**
      * Returns an author all of whose handles have that reason, and whose dry runs do not check the node's own grants.
      *
      * @param deadline null for the node's
-     * @param usesKeys whether its writes may decrypt with the node's private keys
      */
-    Author forCall(Author author, String reason, @Nullable Duration deadline, boolean usesKeys);
+    Author forCall(Author author, String reason, @Nullable Duration deadline, Rights rights);
 
     DryRun dryRun(Author author, Command.Assign command);
 
@@ -33,6 +42,9 @@ public interface AuthorAccess {
 
     /** Lets the transaction require that the namespace has the same rollout, if any, and the same schema as at that revision. */
     void ifSameRollout(Transaction transaction, String namespace, long revision);
+
+    /** Lets the rollback require that its namespaces have the same rollouts as at the revision of its {@code ifRevision}. */
+    void ifSameRollouts(Rollback rollback);
 
     /** Says that the rollout brings the values of files. */
     void markAsFromPlan(Rollout rollout);

@@ -198,7 +198,7 @@ public final class CheckedWrites {
             NodeChecks.Look look = checks.look(state, cause, command, encryption, looks);
             encryption.spend(nanoTime.getAsLong() - begunNanos);
             if (look.isPassed()) {
-                mayWarn = Warnings.mayApply(state, command);
+                mayWarn = Warnings.mayApply(state, command) || OverrideWarnings.mayApply(state, command);
                 vitals.whenComplete(
                         send(NodeChecks.guarded(look.command(), conditions())),
                         (outcome, failure) -> answered(state, outcome, failure));
@@ -233,7 +233,9 @@ public final class CheckedWrites {
         private void answered(State seen, @Nullable Outcome outcome, @Nullable Throwable failure) {
             if (outcome instanceof Outcome.Conflict conflict && isOfGuard(conflict)) {
                 later(() -> lookAgain(conflict.revision(), null));
-            } else if (outcome != null && mayWarn && !(outcome instanceof Outcome.Conflict)) {
+            } else if (outcome != null
+                    && (mayWarn || hasNewSchedules(seen))
+                    && !(outcome instanceof Outcome.Conflict)) {
                 later(() -> completeWithWarnings(seen, outcome));
             } else if (outcome != null) {
                 told.complete(outcome);
@@ -242,12 +244,17 @@ public final class CheckedWrites {
             }
         }
 
+        /** This node may have been behind when it looked. */
+        private boolean hasNewSchedules(State seen) {
+            return replica.state().namespace(SystemNamespaces.SCHEDULED).revision() > seen.revision();
+        }
+
         /** By the state after the commit, which also has the writes that raced with this one. */
         private void completeWithWarnings(State seen, Outcome outcome) {
             State state = replica.state();
             try {
                 if (state.revision() >= outcome.revision()) {
-                    OutcomeWarnings.attach(outcome, Warnings.of(state, command));
+                    OutcomeWarnings.attach(outcome, Warnings.of(state, command, by.mayRead()));
                     if (outcome instanceof Outcome.Committed) {
                         State before = seen.revision() + 1 == state.revision()
                                 ? seen
@@ -256,6 +263,8 @@ public final class CheckedWrites {
                                         .orElse(seen);
                         OutcomeWarnings.attach(outcome, Warnings.ofEdits(before, state, command));
                     }
+                    OutcomeWarnings.attach(
+                            outcome, new OverrideWarnings(seen, command, by.mayRead()).of(outcome, state));
                 }
             } finally {
                 told.complete(outcome);

@@ -1,10 +1,16 @@
 package dev.confab.internal.write;
 
-/** On whose behalf a node asks the leader for something, why, and with which token. Immutable. */
-public record Requester(String author, String reason, BearerToken token) {
+import java.util.function.Predicate;
 
-    /** Without a token. */
+/**
+ * On whose behalf a node asks the leader for something, why, and with which token. Immutable.
+ *
+ * @param mayRead the namespaces that its warnings may tell of
+ */
+public record Requester(String author, String reason, BearerToken token, Predicate<String> mayRead) {
+
+    /** Without a token, and for a member, which reads everything. */
     public Requester(String author, String reason) {
-        this(author, reason, BearerToken.NONE);
+        this(author, reason, BearerToken.NONE, namespace -> true);
     }
 }

@@ -94,7 +94,8 @@ final class CallersTest {
 
     @Test
     void shouldNotShowAToken() {
-        assertThat(new Requester("bob", "", TOKEN).toString()).doesNotContain(TOKEN.text());
+        assertThat(new Requester("bob", "", TOKEN, namespace -> true).toString())
+                .doesNotContain(TOKEN.text());
     }
 
     private CompletableFuture<byte[]> ask(BearerToken token) {

@@ -25,6 +25,8 @@ final class OrderWarningTest {
     private static List<String> warnings(int rules, String... keys) {
         State state = Client.foundedWithRules(rules).machine.state();
         return Warnings.of(
-                state, new Command.Assign(List.of(), List.of(OrderWrites.storing(state, "shop", List.of(keys)))));
+                state,
+                new Command.Assign(List.of(), List.of(OrderWrites.storing(state, "shop", List.of(keys)))),
+                namespace -> true);
     }
 }

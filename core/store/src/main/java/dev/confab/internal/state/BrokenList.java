@@ -2,6 +2,7 @@ package dev.confab.internal.state;
 
 import dev.confab.internal.text.ShellLine;
 import dev.confab.model.Pending;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,14 @@ public record BrokenList(
                 defect + " with the candidates of rollout " + rollout,
                 "to end that: confab rollout abort " + rollout,
                 null);
+    }
+
+    /** As {@link #toString}, but without the details of a scheduled change unless all its namespaces may be read. */
+    public String toldTo(Predicate<String> mayRead) {
+        return pending == null || pending.namespaces().stream().allMatch(mayRead)
+                ? toString()
+                : "the list " + name + " in " + namespace + " conflicts at " + pending.due()
+                        + " with a scheduled change that you may not read; an administrator can cancel it";
     }
 
     /** One sentence for people, without values. */

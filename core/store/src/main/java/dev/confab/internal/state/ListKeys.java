@@ -51,6 +51,12 @@ public final class ListKeys {
         return Namespace.rootOf(Objects.requireNonNullElse(listOfWhole(key), key));
     }
 
+    /** The first item for a key of {@link #whole}, so that {@link KeyGroups} sees the list; any other key as it is. */
+    static String firstIfWhole(String key) {
+        String list = listOfWhole(key);
+        return list == null ? key : item(list, 0);
+    }
+
     /** The outermost list whose first item that key is in; null if there is none. */
     static @Nullable String listStartedBy(String key) {
         int at = key.indexOf("[0]");

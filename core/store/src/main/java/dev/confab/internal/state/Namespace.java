@@ -49,6 +49,9 @@ public final class Namespace {
     /** What they say as an order; racy likewise. */
     private @Nullable KeyOrder keyOrder;
 
+    /** What they say as scheduled changes; racy likewise. */
+    private @Nullable ScheduledKeys scheduledKeys;
+
     public Namespace(
             EntryTable values, PersistentMap<Tombstone> tombstones, long versionFloor, long bytes, long revision) {
         this.values = values;
@@ -222,6 +225,16 @@ public final class Namespace {
         if (read == null) {
             read = size() == 0 ? KeyOrder.NONE : OrderRecords.decode(this);
             keyOrder = read;
+        }
+        return read;
+    }
+
+    /** Returns the index of these values, in {@link SystemNamespaces#SCHEDULED}. Read by the first call. */
+    ScheduledKeys scheduledKeys() {
+        ScheduledKeys read = scheduledKeys;
+        if (read == null) {
+            read = new ScheduledKeys(this);
+            scheduledKeys = read;
         }
         return read;
     }

@@ -34,7 +34,8 @@ public interface BrowseMessages {
             List<String> overrides,
             Authorship changed,
             Optional<String> rule,
-            @Json.Flag boolean temporary) {}
+            @Json.Flag boolean temporary,
+            Optional<Instant> scheduled) {}
 
     record UsageView(List<KeyReaders> keys, long silent) {}
 

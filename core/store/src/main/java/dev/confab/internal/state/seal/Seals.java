@@ -69,6 +69,17 @@ public final class Seals {
         return of(namespace) != null;
     }
 
+    /** The sealed prefixes that are the next higher layer of that namespace, as {@code prod/orders/secrets} is of {@code prod/orders}. */
+    public List<String> directlyAbove(String namespace) {
+        if (byPrefix.isEmpty() || covers(namespace)) {
+            return List.of();
+        }
+        String path = namespace.equals("global") ? "" : namespace + "/";
+        return byPrefix.subMap(path, path + Character.MAX_VALUE).keySet().stream()
+                .filter(prefix -> prefix.indexOf('/', path.length()) < 0)
+                .toList();
+    }
+
     /** Whether that value of that namespace is ciphertext. */
     public boolean isCiphertext(String namespace, String value) {
         return !byPrefix.isEmpty() && SealedText.isSealed(value) && covers(namespace);

@@ -1,0 +1,117 @@
+package dev.confab.internal.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.model.Pending;
+import dev.confab.testing.TestSealKey;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the routes tell of schedules, sealed values and rollouts that a write meets. */
+@Tag("slow")
+final class OverrideRoutesTest extends SharedCluster {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+                    0 | PUT keys/NS/db.password? 1
+                    1 | DELETE keys/NS/db.password?
+                    2 | PUT namespaces/NS? {'values':{'other':'1'}}
+                    3 | PATCH namespaces? {'namespaces':{'NS':{'values':{'db.password':'1'}}}}
+                    4 | PUT lists/NS?name=db.password& {'items':['x']}
+                    5 | POST rollbacks/NS? {'to':'good'}
+                    6 | POST reverts/NS?revision=good&
+                    7 | POST rollouts? {'namespaces':{'NS':{'values':{'db.password':'7'}}},'steps':[1],'paused':true}
+                    """)
+    void shouldNameAScheduleOnlyToWhoMayReadIt(int number, String write) {
+        String namespace = "prod/team/" + number;
+        admin.send("PUT keys/" + namespace + "/db.password 0").is("200");
+        admin.send("PUT labels/" + namespace + "?label=good").is("200");
+        Pending sale = schedule(namespace, "db.password");
+        String request = write.replace("NS", namespace);
+        String dryRun = request.replace("?", "?dryRun=true&masked=true&");
+
+        assertThat(admin.send(dryRun).is("200").text())
+                .contains(sale.due().toString(), "confab pending cancel " + sale.id());
+        for (String each : new String[] {dryRun, request}) {
+            assertThat(served.team
+                            .send(each.replaceFirst("[?&]( |$)", "$1"))
+                            .is("200")
+                            .text())
+                    .containsOnlyOnce("a scheduled change that you may not read is due to overwrite")
+                    .doesNotContain(sale.id(), "prod/other", "stranger");
+        }
+    }
+
+    @Test
+    void shouldMarkTheEntriesThatAScheduleChanges() {
+        admin.send("PUT namespaces/prod/marked {'values':{'inherited':'1','overridden':'1'}}")
+                .is("200");
+        admin.send("PUT namespaces/prod/marked/app {'values':{'overridden':'2'}}")
+                .is("200");
+        schedule("prod/marked", "overridden");
+        Pending sale = schedule("prod/marked/app", "inherited");
+
+        assertThat(admin.send("GET entries/prod/marked/app").is("200").text())
+                .containsOnlyOnce("scheduled")
+                .containsSubsequence("inherited", sale.due().toString(), "overridden");
+    }
+
+    @Test
+    void shouldNameASealedValueOnlyToWhoMayReadIt() {
+        applied(served.voter
+                .sealing("prod/shop/secrets")
+                .to(TestSealKey.generate().publicKey()));
+        applied(served.voter.map("prod/shop/secrets").put("token", "old"));
+        applied(served.voter.access().grantExactRead("user:ann", "prod/shop"));
+        applied(served.voter.access().enforce());
+        ApiClient ann = new ApiClient(served.port, served.issuer.token("ann"));
+        String dryRun = "PUT keys/prod/shop/token?dryRun=true new";
+
+        assertThat(admin.send(dryRun).is("200").text()).contains("hidden by a sealed value in prod/shop/secrets");
+        assertThat(ann.send(dryRun).is("200").text()).doesNotContain("sealed value");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rollbacks, POST rollbacks/NS?withRollouts=true {'to':'first'}",
+        "reverts, POST reverts/NS?revision=second&withRollouts=true"
+    })
+    void shouldNotUndoOverARolloutThatStartedAfterTheDryRun(String name, String undo) {
+        String namespace = "prod/" + name;
+        for (String label : new String[] {"first", "second"}) {
+            admin.send("PUT keys/" + namespace + "/a " + label).is("200");
+            admin.send("PUT labels/" + namespace + "?label=" + label).is("200");
+        }
+        String seen = position();
+        admin.send("POST rollouts {'namespaces':{'" + namespace + "':{'values':{'a':'7'}}},'steps':[1],'paused':true}")
+                .is("200");
+        String request = undo.replace("NS", namespace);
+
+        assertThat(admin.send(request).text()).contains("withRollouts needs If-Match");
+        assertThat(admin.send(request, "If-Match", seen)
+                        .is("412 precondition-failed")
+                        .text())
+                .contains("a rollout in " + namespace);
+        admin.send(request, "If-Match", position()).is("200");
+    }
+
+    private static String position() {
+        return '"' + admin.send("GET head").json().text("position") + '"';
+    }
+
+    /** It also changes a namespace that the team may not read. */
+    private static Pending schedule(String namespace, String key) {
+        applied(served.voter
+                .transaction()
+                .put(namespace, key, "500")
+                .put("prod/other", "limit", "1")
+                .as("stranger")
+                .effectiveAt(Instant.now().plus(Duration.ofDays(1)))
+                .commit());
+        return served.node.pending().get(served.node.pending().size() - 1);
+    }
+}
