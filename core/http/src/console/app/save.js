@@ -22,7 +22,7 @@ export const withoutMark = (reason) => reason.replace(/\[console \w+] ?/, '');
  * @returns {Promise<Saved>}
  */
 export async function save({ path, namespace, reason, ...options }, report) {
-    const what = JSON.stringify([path, namespace, options.query, options.body]);
+    const what = JSON.stringify([path, namespace, options.query, options.body], withoutPreview);
     const unknown = JSON.parse(sessionStorage.getItem(UNKNOWN) ?? '{}');
     const late = unknown.what === what && (await find(namespace, unknown.mark));
     sessionStorage.removeItem(UNKNOWN);
@@ -52,6 +52,10 @@ export async function save({ path, namespace, reason, ...options }, report) {
         report('');
     }
 }
+
+/** A repeated write has a later preview, and is still the same. @param {string} name @param {unknown} member */
+const withoutPreview = (name, member) =>
+    name === 'conditions' && Array.isArray(member) ? member.filter((condition) => !condition.withRollouts) : member;
 
 /** @param {string} namespace @param {string} mark */
 async function findOut(namespace, mark) {

@@ -27,7 +27,7 @@ export const muted = (...children) => h('div', { class: 'muted' }, ...children);
 /** @param {'good' | 'warn' | 'bad' | 'info'} tone @param {Children[]} children */
 export const note = (tone, ...children) => h('div', { class: `note ${tone}`, role: tone === 'bad' ? 'alert' : 'status' }, ...children);
 
-/** @param {'good' | 'warn' | 'bad' | 'info'} tone @param {string} text */
+/** @param {'good' | 'warn' | 'bad' | 'info'} tone @param {Children} text */
 export const badge = (tone, text) => h('span', { class: `badge ${tone}` }, text);
 
 /** @param {string} text @param {() => void} onClick @param {import('preact').ButtonHTMLAttributes<HTMLButtonElement>} more */

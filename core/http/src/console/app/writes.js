@@ -11,16 +11,19 @@ import { save } from './save.js';
  * @param {object} write
  * @param {Change[]} write.list
  * @param {Timing} write.timing
- * @param {Api['Tried']} write.tried its dry run
- * @param {string} [write.guard] for an approval, the claim's namespace. The write fails if that has changed, and by `withRollouts`
+ * @param {Api['Tried']} write.tried its dry run. The write fails if it could abort other rollouts than that
+ * @param {string} [write.guard] for an approval, the claim's namespace. The write fails if that has changed
  * @param {string} [write.orderReason] for an order that is stored ahead of the values
  * @param {(text: string) => void} report
  */
 export async function saveChanges({ list, timing, tried, guard, orderReason = timing.reason }, report) {
     requireFuture(timing);
     let { position } = tried;
-    const conditions = () =>
-        guard ? [...conditionsOf(list).map(withRollouts), { namespace: guard, unchangedSince: position }] : conditionsOf(list);
+    const conditions = () => [
+        ...conditionsOf(list),
+        ...asPreviewed(list, position),
+        ...(guard ? [{ namespace: guard, unchangedSince: position }] : []),
+    ];
     if ((timing.mode === 'rollout' || timing.mode === 'scheduled') && list.some((change) => change.order)) {
         // the places of new keys can be stored before the keys exist
         const body = { ...transaction(list), conditions: conditions(), changes: [] };
@@ -51,8 +54,9 @@ export function conditionsOf(list) {
     return [...new Map(based.map(({ namespace, base }) => [base + namespace, { namespace, unchangedSince: base }])).values()];
 }
 
-/** Makes it also fail if the write could abort other rollouts than before. @param {ReturnType<typeof conditionsOf>[number]} condition */
-export const withRollouts = (condition) => ({ ...condition, withRollouts: true });
+/** Conditions that fail if the write could abort other rollouts than at that position. @param {Change[]} list @param {string} position */
+export const asPreviewed = (list, position) =>
+    namespacesOf(list).map((namespace) => ({ namespace, unchangedSince: position, withRollouts: true }));
 
 /** @param {Change[]} list @param {Timing} [timing] @returns {Api['Transaction']} */
 export function transaction(list, timing) {

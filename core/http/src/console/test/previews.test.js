@@ -222,6 +222,29 @@ describe('previews', { timeout: 900_000 }, () => {
         assert.deepEqual(await cluster.keys('rolled-to'), ['/admin/**', '/**']);
     });
 
+    test('aborts no rollout that starts while Save or Undo is clicked', async () => {
+        /** Starts a rollout just before the next write arrives. */
+        async function raced(click) {
+            const candidates = { namespaces: { raced: { values: { limit: '200' } } }, requests: true, steps: ['10%'], observe: '1h' };
+            const start = (route) => cluster.api('POST rollouts', candidates).then(() => route.continue());
+            await person.page.route((url) => url.searchParams.has('because'), start, { times: 1 });
+            await click();
+            await person.sees('This aborts rollout', /started or ended|or rollouts meanwhile/);
+            assert.equal((await cluster.api('GET rollouts?open=true')).rollouts.length, 1);
+            await click();
+            await person.sees('Saved as');
+            assert.deepEqual((await cluster.api('GET rollouts?open=true')).rollouts, []);
+        }
+        await store('raced', { limit: '100' });
+        await person.open('browse?ns=raced');
+        await person.edit('limit', '0');
+        await raced(() => person.save());
+        await person.open('history?ns=raced');
+        await person.click('Undo this commit');
+        await raced(() => person.click('Undo'));
+        assert.deepEqual(await stored('raced'), { limit: '100' });
+    });
+
     test('undoes a move from the first page', async () => {
         await replace('first', ['/admin/**', '/shop/**', '/**']);
         const { revision } = await replace('first', ['/**', '/admin/**', '/shop/**']);

@@ -269,6 +269,31 @@ describe('proposals', { timeout: 900_000 }, () => {
         assert.equal(await people.alice.control('Check the applications').count(), 0);
     });
 
+    test('marks the keys that have a schedule or a proposal, and warns who edits one', async () => {
+        const { alice } = people;
+        const namespace = 'prod/acme/marked';
+        await store('prod/acme', { region: 'eu' });
+        await store(namespace, { limit: '100', size: '1', 'hosts[0]': 'a', 'hosts[1]': 'b' });
+        const effectiveAt = new Date(Date.now() + 3_600_000).toISOString();
+        await cluster.api('POST transactions', { effectiveAt, changes: [{ namespace, key: 'limit', value: '500' }] });
+        await plant(namespace, json(namespace, { values: { limit: '7', 'hosts[..]': null, region: 'us' } }));
+        await plant('prod/acme', json('prod/acme/unmarked', { values: { size: '2' } }));
+        await plant(namespace, 'malformed');
+        await alice.open(`browse?ns=${namespace}`);
+        await alice.sees(/100scheduled for .*proposed/);
+        const marked = (hasText) => alice.page.locator('tbody tr', { hasText }).locator('td:first-child code').allInnerTexts();
+        assert.deepEqual([await marked('scheduled'), await marked('proposed')], [['limit'], ['hosts', 'limit', 'region']]);
+        await alice.inspect('marks');
+        await alice.click('proposed');
+        await alice.sees('Proposed by user:root');
+        await draftKey(alice, namespace, 'limit', '0');
+        await alice.sees(`is due to overwrite limit in ${namespace}`);
+        await alice.save();
+        await alice.sees('Saved as');
+        assert.match(await alice.text(), /About your last change: scheduled change/);
+        await store('prod/acme', {});
+    });
+
     const { MISHAPS } = RandomApproval;
     for (let seed = 0; seed < SEEDS * MISHAPS.length; seed++) {
         const mishap = MISHAPS[seed % MISHAPS.length];

@@ -6,7 +6,7 @@
 import { Problem, refresh, send, warnings } from '../api.js';
 import { namespacesOf } from '../draft.js';
 import { save } from '../save.js';
-import { conditionsOf, requireFuture, saveChanges, withBase, withRollouts } from '../writes.js';
+import { asPreviewed, conditionsOf, requireFuture, saveChanges, withBase } from '../writes.js';
 import { titleOf } from './approvals.js';
 import { fromText, toText } from './format.js';
 import { claimOf, commonPrefix, homeOf, keyOf, newId } from './names.js';
@@ -38,7 +38,7 @@ export async function propose(id, list, timing, report) {
 /** Writes what that dry run showed, or nothing. @param {Proposal} proposal @param {Api['Tried']} shown @param {Timing} timing @param {Report} report */
 export async function approve(proposal, shown, timing, report) {
     requireFuture(timing);
-    const unchanged = conditionsOf(withBase(proposal.list, shown.position)).map(withRollouts);
+    const unchanged = asPreviewed(proposal.list, shown.position);
     const { position, state, obstacle } = await stopEarlierAttempts(proposal, { value: newId(), expiresAfter: CLAIM_LIFETIME }, unchanged);
     if (state !== 'open') {
         throw new Error(obstacle ?? 'Somebody has decided on this proposal meanwhile.');

@@ -4,8 +4,9 @@ import { Problem, useApi } from '../api.js';
 import { addToDraft, draft, replacedBy, unitsOf } from '../draft.js';
 import { isInList, itemsOf, listOf, wholeList } from '../lists.js';
 import { withMasks } from '../masks.js';
+import { useProposed } from '../proposals/marks.js';
 import { useDraftRights } from '../proposals/rights.js';
-import { Form, address, all, authorship, badge, button, count, go, link, loaded, muted, note, pages, row, table } from '../ui.js';
+import { Form, address, all, authorship, badge, button, count, go, link, loaded, muted, note, pages, row, table, time } from '../ui.js';
 import { value } from '../values.js';
 import { useWork } from '../work.js';
 import { KeyEditor } from './key.js';
@@ -24,6 +25,7 @@ export function Entries({ at, hasChildren }) {
         dependsOn: page.data?.entries.map(({ key, layer }) => [key, layer]),
     }).data;
     const rollouts = useApi('Rollouts', 'rollouts', { query: { open: true } }).data?.rollouts ?? [];
+    const { proposalsOf, unread } = useProposed(ns);
     const { missing, mustPropose } = useDraftRights([ns]);
     const drafted = draft.use().filter((change) => change.namespace === ns);
     const isDrafted = replacedBy(drafted);
@@ -50,7 +52,7 @@ export function Entries({ at, hasChildren }) {
             h(Form, { onSubmit }, h('button', { ...needsWrite, class: 'small', 'aria-label': `${text} ${list ?? key}` }, text));
         return [
             all(list ? h('code', null, list) : link(h('code', null, key), 'history', { ns: layer, key }), muted(entry.rule)),
-            all(list ? items(list, entries) : shown(entry), entries.some(isDrafted) && badge('info', 'in the draft')),
+            all(list ? items(list, entries) : shown(entry), entries.some(isDrafted) && badge('info', 'in the draft'), marks(entries)),
             all(
                 layer === ns ? 'here' : link(layer, 'browse', { ns: layer }),
                 entry.overrides.length > 0 && muted(`over ${entry.overrides.join(', ')}`),
@@ -61,6 +63,16 @@ export function Entries({ at, hasChildren }) {
                 change(layer === ns ? 'Edit' : 'Override', begin),
                 layer === ns && change('Remove', () => addToDraft(origin, list ? wholeList(list, []) : [{ key, value: null }])),
             ),
+        ];
+    }
+
+    /** Links to what is going to change those keys. @param {Api['Entry'][]} entries */
+    function marks(entries) {
+        const due = entries.find((entry) => entry.scheduled)?.scheduled;
+        const proposals = new Set(entries.flatMap(proposalsOf));
+        return [
+            due && badge('warn', link(all('scheduled for ', time(due)), 'pending')),
+            [...proposals].map((name) => badge('info', link('proposed', 'proposal', name))),
         ];
     }
 
@@ -118,6 +130,7 @@ export function Entries({ at, hasChildren }) {
             .map(({ id, progress, audience }) =>
                 note('warn', link(`Rollout ${id}`, 'rollout', { id }), ` is ${progress}, so some ${audience} get other values.`),
             ),
+        unread > 0 && note('info', `The keys of ${count(unread, 'older proposal')} are not marked. `, link('Open proposals', 'browse')),
         loaded(page, ({ entries, lists, unreadableLayers, next }) => [
             unreadableLayers.length > 0 &&
                 note('warn', `Applications also get the values of ${unreadableLayers.join(', ')}, which you may not read.`),

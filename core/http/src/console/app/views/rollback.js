@@ -50,10 +50,11 @@ function Preview({ ns, action, path, query, body }) {
     async function onSubmit() {
         const changed = tried.data?.differences.filter((each) => !isEmpty(each)).map(({ namespace }) => namespace) ?? [];
         const [namespace = ns, ...others] = changed;
-        const { revision } = await save({ ...request, path, ifMatch: seen.current, namespace, reason }, report).catch((error) => {
+        const write = { ...request, path, query: { ...request.query, withRollouts: true }, ifMatch: seen.current };
+        const { revision } = await save({ ...write, namespace, reason }, report).catch((error) => {
             seen.current = undefined;
             throw Problem.is(error, 'conflict', 'precondition-failed')
-                ? new Error('Somebody has changed values meanwhile. Check the preview, and try again.')
+                ? new Error('Somebody has changed values or rollouts meanwhile. Check the preview, and try again.')
                 : error;
         });
         setReason();

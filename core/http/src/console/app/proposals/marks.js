@@ -1,0 +1,49 @@
+// Finds the open proposals that would change the keys of a page.
+import { Problem, send, useApi, useReading } from '../api.js';
+import { replacedBy } from '../draft.js';
+import { fromText } from './format.js';
+import { covers, homeOf, keyOf, nameAt, root } from './names.js';
+
+/** Each costs a request. */
+const READ_MAX = 20;
+
+/** @typedef {import('./names.js').Name} Name */
+
+/**
+ * Returns a function that finds the proposals for a key, there or in the layer that it comes from, and how many older ones were not read.
+ * @param {string} ns
+ */
+export function useProposed(ns) {
+    const pending = useApi('PendingList', root ? 'pending' : '').data?.pending ?? [];
+    const open = pending
+        .flatMap((each) => {
+            const name = 'key' in each && nameAt(each);
+            return name && (name.prefix === 'global' || covers(name.prefix, ns)) ? [{ name, revision: each.revision }] : [];
+        })
+        .sort((a, b) => b.revision - a.revision);
+    const newest = open.slice(0, READ_MAX);
+    const id = JSON.stringify(newest);
+    const proposals = useReading(id, () => Promise.all(newest.map(({ name }) => read(name))), { dependsOn: id }).data ?? [];
+
+    /** @param {Api['Entry']} entry */
+    function proposalsOf(entry) {
+        /** @param {{namespace: string}} change */
+        const counts = ({ namespace }) =>
+            namespace === entry.layer || (covers(namespace, ns) && (entry.layer === 'global' || covers(entry.layer, namespace)));
+        return proposals.filter(({ list }) => replacedBy(list.filter(counts))(entry)).map(({ name }) => name);
+    }
+    return { proposalsOf, unread: open.length - newest.length };
+}
+
+/** One that is malformed, or was closed meanwhile, changes nothing. @param {Name} name */
+async function read(name) {
+    const query = { namespaceName: homeOf(name.prefix), keyName: keyOf(name), reveal: keyOf(name) };
+    const stored = await send('Key', 'keys/-/-', { query }).catch((error) =>
+        Problem.is(error, 'not-found') ? undefined : Promise.reject(error),
+    );
+    try {
+        return { name, list: fromText(stored?.value ?? '', name.prefix).list };
+    } catch {
+        return { name, list: [] };
+    }
+}
