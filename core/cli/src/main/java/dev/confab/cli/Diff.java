@@ -29,11 +29,6 @@ public final class Diff {
         return differences.stream().map(diff -> ofNamespace(diff, context)).collect(Collectors.joining());
     }
 
-    /** As the other, without context. */
-    public static String text(Collection<DifferenceView> differences) {
-        return text(differences, DiffContext.NONE);
-    }
-
     /** An object for each key that differs, secrets hidden. */
     public static List<Map<String, Object>> json(Collection<DifferenceView> differences) {
         return differences.stream().flatMap(Diff::changes).toList();

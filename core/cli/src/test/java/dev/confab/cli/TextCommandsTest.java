@@ -133,7 +133,11 @@ final class TextCommandsTest {
         pipe("context\nsize 2\n", "put near k --file - --raw");
         Files.writeString(config.resolve("near.properties"), "k=context\\nsize 1\\n");
 
-        for (String command : List.of("diff near first", "plan " + config)) {
+        for (String command : List.of(
+                "diff near first",
+                "plan " + config,
+                "rollback near --to first --preview",
+                "import near " + config.resolve("near.properties") + " --dry-run")) {
             assertThat(run(command).out()).contains("@@ -2,1 +2,1 @@\n-size").doesNotContain("context");
             assertThat(onTerminal(command)).contains("@@ -1,2 +1,2 @@\n context\n-size");
         }

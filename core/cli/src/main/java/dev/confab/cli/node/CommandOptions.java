@@ -23,7 +23,7 @@ public final class CommandOptions implements OptionSource {
 
     /** The folded names that only other commands or the launcher read, and the variables of a Kubernetes service whose name begins with confab. */
     private static final Pattern FOREIGN = Pattern.compile(
-            "confab(config|javaopts|token(file|command)?|keyfile\\d*|url(authority)?|.*port(\\d+(tcp|udp).*)?|.*service(host|port).*)");
+            "confab(config|javaopts|timeout|token(file|command)?|keyfile\\d*|url(authority)?|.*port(\\d+(tcp|udp).*)?|.*service(host|port).*)");
 
     private final ConnectionSettings settings;
     private final Set<String> read = new HashSet<>();

@@ -2,6 +2,7 @@ package dev.confab.cli.rollout;
 
 import dev.confab.cli.ClusterCommand;
 import dev.confab.cli.Diff;
+import dev.confab.cli.DiffContext;
 import dev.confab.cli.Report;
 import dev.confab.cli.Table;
 import dev.confab.cli.client.ClusterClient;
@@ -33,7 +34,7 @@ final class RolloutShowCommand extends ClusterCommand {
         Map<String, Object> json = RolloutCommand.json(rollout);
         json.putAll(Json.object("evidence", evidence, "otherNodes", rollout.otherNodes()));
         Report shown = Report.done(
-                Escapes.line(rollout.summary()) + "\n" + Diff.text(rollout.differences())
+                Escapes.line(rollout.summary()) + "\n" + Diff.text(rollout.differences(), DiffContext.of(program()))
                         + (rollout.phase().isOpen() ? table : ""),
                 json);
         return RolloutCommand.withCutOffHolders(shown, rollout);

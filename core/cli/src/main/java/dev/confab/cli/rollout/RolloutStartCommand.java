@@ -90,7 +90,7 @@ public final class RolloutStartCommand extends NamespaceWriteCommand {
                     report.exitCode() == ExitCode.REFUSED && !program().isJson() ? List.of(started.id()) : List.of();
             return report.with(RolloutNotices.of(cluster, List.of(namespace)).without(aborting));
         }
-        return DryRunReport.of(filter.apply(cluster.dryRun(start)), outgoing.refusal());
+        return DryRunReport.of(cluster.program(), filter.apply(cluster.dryRun(start)), outgoing.refusal());
     }
 
     /** The new values, from the arguments and the files. */

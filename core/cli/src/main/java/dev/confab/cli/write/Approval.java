@@ -3,6 +3,7 @@ package dev.confab.cli.write;
 import dev.confab.cli.ConfabCommand;
 import dev.confab.cli.Console;
 import dev.confab.cli.Diff;
+import dev.confab.cli.DiffContext;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
@@ -98,10 +99,10 @@ public final class Approval {
         Console console = program.console();
         boolean isAsked = isAsked(program, differences);
         if (!program.isJson()) {
-            console.out().print(Diff.text(differences));
+            console.out().print(Diff.text(differences, DiffContext.of(program)));
             console.out().flush();
         } else if (isAsked || Diff.reorders(differences)) {
-            console.err().print(Diff.text(differences)); // out is for JSON alone
+            console.err().print(Diff.text(differences, DiffContext.of(program))); // out is for JSON alone
         }
         if (isAsked) {
             console.err().print(preview.rollouts().text());

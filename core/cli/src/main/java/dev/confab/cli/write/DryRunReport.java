@@ -1,6 +1,8 @@
 package dev.confab.cli.write;
 
+import dev.confab.cli.ConfabCommand;
 import dev.confab.cli.Diff;
+import dev.confab.cli.DiffContext;
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.Failure;
 import dev.confab.cli.Report;
@@ -22,18 +24,18 @@ public final class DryRunReport {
         return dryRun.denial().or(() -> dryRun.refusal()).map(Problem::read);
     }
 
-    public static Report of(DryRunView dryRun) {
-        return of(dryRun, Optional.empty());
+    public static Report of(ConfabCommand program, DryRunView dryRun) {
+        return of(program, dryRun, Optional.empty());
     }
 
     /** As the other, with what the command has found itself. The dry run of a rollout also has its plan. */
-    public static Report of(DryRunView dryRun, Optional<Problem> ownRefusal) {
+    public static Report of(ConfabCommand program, DryRunView dryRun, Optional<Problem> ownRefusal) {
         String lines = Escapes.lines(dryRun.plan().orElse(List.of()).stream());
         List<DifferenceView> differences = dryRun.differences();
         Optional<Problem> refusal = refusal(dryRun).or(() -> ownRefusal);
         Report report = new Report(
                         refusal.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED,
-                        Diff.text(differences) + (refusal.isEmpty() ? lines : ""),
+                        Diff.text(differences, DiffContext.of(program)) + (refusal.isEmpty() ? lines : ""),
                         refusal.map(failure -> Failure.text(failure) + "\n").orElse(""),
                         Json.object(
                                 "accepted",

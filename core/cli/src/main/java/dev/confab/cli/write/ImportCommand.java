@@ -82,7 +82,7 @@ public final class ImportCommand extends NamespaceWriteCommand {
         ApiRequest write = inNamespace(isReplacing ? "PUT" : "PATCH", "namespaces")
                 .withBody(new ImportBody(outgoing.checked(isDryRun)));
         if (isDryRun) {
-            return DryRunReport.of(cluster.dryRun(write), outgoing.refusal());
+            return DryRunReport.of(cluster.program(), cluster.dryRun(write), outgoing.refusal());
         }
         if (!isReplacing) {
             approval.limitToNamedKeys();
@@ -119,7 +119,8 @@ public final class ImportCommand extends NamespaceWriteCommand {
         ApiRequest write = writeOptions.addTo(typed.request(outgoing.checked(isDryRun)));
         if (isDryRun) {
             DryRunView dryRun = cluster.dryRun(write);
-            return DryRunReport.of(dryRun, outgoing.refusal()).with("", changesAndRules(dryRun.differences()));
+            return DryRunReport.of(cluster.program(), dryRun, outgoing.refusal())
+                    .with("", changesAndRules(dryRun.differences()));
         }
         return report(cluster, approval.write(cluster, namespace, write));
     }

@@ -54,7 +54,7 @@ public final class RollbackCommand extends NamespaceWriteCommand {
         ApiRequest write = inNamespace("POST", "rollbacks")
                 .withBody(new RollbackBody(to, named.isEmpty() ? Optional.empty() : Optional.of(named), isWithRules));
         return isPreview
-                ? DryRunReport.of(cluster.dryRun(write))
+                ? DryRunReport.of(cluster.program(), cluster.dryRun(write))
                 : report(cluster, approval.write(cluster, namespace, write));
     }
 }

@@ -89,7 +89,7 @@ abstract class SchemaChangeCommand extends NamespaceWriteCommand {
     final Report change(ClusterClient cluster, ApiRequest write) {
         if (isDryRun) {
             DryRunView dryRun = cluster.dryRun(write);
-            return withBreaches(DryRunReport.of(dryRun), dryRun.breaches());
+            return withBreaches(DryRunReport.of(cluster.program(), dryRun), dryRun.breaches());
         }
         Written written = approval.write(cluster, namespace, write);
         return withBreaches(report(cluster, written), written.answer().breaches());
