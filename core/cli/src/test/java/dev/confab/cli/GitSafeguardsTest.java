@@ -62,6 +62,21 @@ final class GitSafeguardsTest {
     }
 
     @Test
+    void shouldNameAScheduleOnceInAPlanAndOnceWhenItIsApplied() {
+        node.transaction()
+                .put("due/a", "k", "9")
+                .effectiveAt(Instant.now().plus(Duration.ofHours(1)))
+                .commit()
+                .join();
+        String cancel = "confab pending cancel " + node.pending().get(0).id();
+        git.write("due/a.yml", "k: 1");
+
+        assertThat(git.run("plan ~/config --in due").err()).containsOnlyOnce(cancel);
+        assertThat(git.merge("due", "").err()).containsOnlyOnce(cancel);
+        assertThat(git.write("due/a.yml", "k: 2").merge("due", GRADUALLY).err()).containsOnlyOnce(cancel);
+    }
+
+    @Test
     void shouldAbortTheRolloutOfARevertedFileButOnlyNameAnother() throws IOException {
         git.write("revert/a.yml", "k: 1").write("revert/b.yml", "k: 1").merge("revert", "");
         String planned = git.write("revert/a.yml", "k: 2")

@@ -7,6 +7,7 @@ import dev.confab.cli.ExitCode;
 import dev.confab.cli.Failure;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
+import dev.confab.cli.WarningFilter;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.node.StatusReport;
 import dev.confab.cli.rollout.RolloutNotices;
@@ -27,11 +28,14 @@ import dev.confab.internal.directory.NamespaceFiles;
 import dev.confab.internal.directory.SchemaFile;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.write.OverrideWarnings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -116,7 +120,7 @@ public final class PlanCommand extends ClusterCommand {
                 throw new RefusedException(view.refusals());
             }
             try {
-                DryRunView dryRun = cluster.dryRun(PlanFile.patch(view.plan()));
+                DryRunView dryRun = withoutSchedules(cluster.dryRun(PlanFile.patch(view.plan())));
                 warn(cluster, view);
                 dryRun.warnings().forEach(program()::warn);
                 if (dryRun.refusal().isPresent()) {
@@ -131,6 +135,14 @@ public final class PlanCommand extends ClusterCommand {
                 }
             }
         }
+    }
+
+    /** The plan itself names each schedule that its reader may read. */
+    private static DryRunView withoutSchedules(DryRunView dryRun) {
+        Set<String> named = dryRun.warnings().stream()
+                .filter(warning -> warning.startsWith(OverrideWarnings.SCHEDULED))
+                .collect(Collectors.toSet());
+        return new WarningFilter(named).apply(dryRun);
     }
 
     /** A missing right to write is no refusal here: a plan for review often has only {@code READ}. */
