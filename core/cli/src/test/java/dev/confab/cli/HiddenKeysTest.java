@@ -52,6 +52,19 @@ final class HiddenKeysTest {
     }
 
     @Test
+    void shouldWarnARolloutOfTheNodesThatHideItsKey() {
+        shop.map("staged").put("size", "1").join();
+        shop.map("staged/orders").put("size", "2").join();
+        LayeredMap layers = shop.node().layered("staged", "orders");
+
+        Ended dryRun = shop.run("rollout", "start", "staged", "size=3", "--steps=1", "--dry-run");
+
+        assertThat(dryRun.out() + dryRun.err())
+                .contains("warning: size is hidden by the layer staged/orders on 1 node");
+        assertThat(layers.get("size")).contains("2");
+    }
+
+    @Test
     void shouldNameOnlyTheKeysOfAWriteThatChangesNothing() {
         LayeredMap layers =
                 shop.node().layered("same").overriddenBy(Overrides.of(Map.of("a", "own", "hosts[0]", "own")));

@@ -133,7 +133,7 @@ final class MetricList {
                 node.reads()::unopenedCount);
         gauge(
                 "confab_pending_restart_keys",
-                "Changed keys for which Spring beans need a restart.",
+                "Changed keys for which beans, or the programs of an agent, need a restart.",
                 values::pendingRestartKeys);
         addEach(
                 "confab_rollouts",

@@ -87,7 +87,8 @@ public final class ImportCommand extends NamespaceWriteCommand {
         if (!isReplacing) {
             approval.limitToNamedKeys();
         }
-        return report(cluster, approval.write(cluster, namespace, write));
+        return report(
+                cluster, approval.write(cluster, namespace, write), key -> isReplacing || values.containsKey(key));
     }
 
     /** The rules depend on what was read, so after a conflict it starts again, unless a person has approved them. */

@@ -103,13 +103,8 @@ public final class PutCommand extends NamespaceWriteCommand {
                                 .map(Instant::toString),
                         Optional.empty()));
         return effectiveAt == null
-                ? report(cluster, filter.apply(cluster.write(write, List.of(namespace))))
+                ? report(cluster, filter.apply(cluster.write(write, List.of(namespace))), key::equals)
                 : schedule(cluster, write, filter);
-    }
-
-    @Override
-    protected boolean writes(String other) {
-        return other.equals(key);
     }
 
     private Report schedule(ClusterClient cluster, ApiRequest write, WarningFilter filter) {

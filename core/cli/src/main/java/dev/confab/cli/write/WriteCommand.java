@@ -8,6 +8,7 @@ import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.message.RolloutMessages.StartedRollout;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
+import java.util.function.Predicate;
 import picocli.CommandLine.Mixin;
 
 /** A command that changes configuration, with the options that all of them have. Used once. */
@@ -25,12 +26,12 @@ public abstract class WriteCommand extends ClusterCommand {
 
     /** Reports a write; with {@code --wait}, also what the nodes made of it. */
     protected final Report report(ClusterClient cluster, Written written) {
-        return wait.report(cluster, written, this::writes);
+        return report(cluster, written, key -> true);
     }
 
-    /** Whether the command names that key, as far as its arguments show. */
-    protected boolean writes(String key) {
-        return true;
+    /** The same for a command that knows which keys it writes. */
+    protected final Report report(ClusterClient cluster, Written written, Predicate<String> isWritten) {
+        return wait.report(cluster, written, isWritten);
     }
 
     protected final Report startRollout(ClusterClient cluster, ApiRequest start) {

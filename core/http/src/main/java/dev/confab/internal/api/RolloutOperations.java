@@ -4,6 +4,7 @@ import dev.confab.Rollout;
 import dev.confab.RolloutControl;
 import dev.confab.access.Right;
 import dev.confab.history.Comparison;
+import dev.confab.internal.api.message.HiddenView;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.api.message.RolloutMessages.AbortedCandidates;
 import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
@@ -36,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -132,14 +134,24 @@ final class RolloutOperations {
         revision.ifPresent(seen -> write.conditions(named.keySet(), write.namespaces(), seen)
                 .forEach(condition -> rollout.ifRevision(condition.namespace(), seen)));
         RolloutPreview preview = rollout.preview();
+        List<String> plan = new ArrayList<>(preview.plan());
+        plan.addAll(warningsOfHiddenKeys(call, named));
         if (write.isDryRun()) {
-            return write.dryRunAnswer(preview);
+            return write.dryRunAnswer(preview, plan);
         }
         String id =
                 started(call, rollout, () -> revision.ifPresent(seen -> write.requireUnchanged(named.keySet(), seen)));
-        List<String> plan = new ArrayList<>(preview.plan());
         call.node().backupWarnings().forEach(warning -> plan.add("warning: " + warning));
         return new StartedRollout(id, call.position().toString(), plan, List.of(), write.openRollouts(List.of()));
+    }
+
+    private static List<String> warningsOfHiddenKeys(Call call, Map<String, CandidatesBody> candidates) {
+        Map<String, Set<String>> keys = new TreeMap<>();
+        candidates.forEach(
+                (namespace, changes) -> keys.put(namespace, changes.values().keySet()));
+        return HiddenView.warnings(HiddenKeyViews.of(call, keys)).stream()
+                .map(warning -> "warning: " + warning)
+                .toList();
     }
 
     /** The library reports a failed condition like any other refusal of a rollout, so the conditions are checked again then. */

@@ -215,13 +215,9 @@ final class Write {
                         .toList();
     }
 
-    DryRunView dryRunAnswer(RolloutPreview preview) {
+    DryRunView dryRunAnswer(RolloutPreview preview, List<String> plan) {
         return dryRunAnswer(
-                preview.failure().map(Problem::of),
-                preview.changes(),
-                List.of(),
-                Optional.of(preview.plan()),
-                List.of());
+                preview.failure().map(Problem::of), preview.changes(), List.of(), Optional.of(plan), List.of());
     }
 
     /** Adds to the answer the values that break forced rules. */
