@@ -2,7 +2,7 @@
 import { h } from '../preact.js';
 import { useApi } from '../api.js';
 import { all, badge, count, link, loaded, note, row, table } from '../ui.js';
-import { hiddenWarnings, isAmongHidden, restartDetails, restartState } from './untaken.js';
+import { hiddenWarnings, isAmongHidden, restartDetails, restartState } from './hidden-and-restarts.js';
 
 /** @param {import('../ui.js').ViewProps} props */
 export function Arrival({ at: { revision, ns, also } }) {

@@ -3,7 +3,7 @@ import { h, useState } from '../preact.js';
 import { send, useApi } from '../api.js';
 import { Form, all, badge, count, muted, note, row, some, table, time } from '../ui.js';
 import { keyName } from '../values.js';
-import { hider, isAmongHidden, restartState } from './untaken.js';
+import { hider, isAmongHidden, restartState } from './hidden-and-restarts.js';
 
 const ROWS_MAX = 50;
 

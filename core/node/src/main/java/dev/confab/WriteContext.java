@@ -7,11 +7,8 @@ import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
-import dev.confab.internal.state.OutcomeWarnings;
-import dev.confab.internal.state.State;
 import dev.confab.internal.write.BearerToken;
 import dev.confab.internal.write.Encryption;
-import dev.confab.internal.write.OverrideWarnings;
 import dev.confab.internal.write.Rehearsal;
 import dev.confab.internal.write.Requester;
 import dev.confab.internal.write.Warnings;
@@ -29,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param credential null if the node's certificate counts
  * @param keyring the private keys that its writes may use
  * @param checksOwnGrants whether its dry runs check the grants of the node's certificate
- * @param mayRead the namespaces that the warnings of its writes may tell of
+ * @param mayRead the namespaces that the warnings of its writes may name
  */
 record WriteContext(
         Node node,
@@ -145,16 +142,12 @@ record WriteContext(
                 encryption,
                 permissions.now());
         if (dryRun.isAccepted()) {
-            addWarnings(dryRun.outcome().orElseThrow(), command, evaluation.before(), evaluation.result());
+            Warnings.attach(
+                    dryRun.outcome().orElseThrow(),
+                    command,
+                    new Warnings.Step(evaluation.before(), evaluation.result()),
+                    mayRead);
         }
         return dryRun;
-    }
-
-    private void addWarnings(Outcome outcome, Command command, State before, State after) {
-        OutcomeWarnings.attach(outcome, Warnings.of(after, command, mayRead));
-        if (outcome instanceof Outcome.Committed) {
-            OutcomeWarnings.attach(outcome, Warnings.ofEdits(before, after, command));
-        }
-        OutcomeWarnings.attach(outcome, new OverrideWarnings(before, command, mayRead).of(outcome, after));
     }
 }

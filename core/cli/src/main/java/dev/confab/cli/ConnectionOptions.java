@@ -94,7 +94,7 @@ final class ConnectionOptions {
         return ConnectionSettings.of(flags.said(), environment, config);
     }
 
-    /** That of the command line, else that of the environment. A variable that is no such time is reported once, and ignored. */
+    /** Returns {@code --timeout}, else {@code CONFAB_TIMEOUT}, else the default. An invalid variable is reported once, and ignored. */
     synchronized Duration timeout(Map<String, String> environment, Consumer<String> warn) {
         if (timeout == null) {
             String text = environment.getOrDefault("CONFAB_TIMEOUT", "").strip();

@@ -68,7 +68,7 @@ abstract class ReloadRecipeContract {
         assertAccepted("second");
 
         awaitAnswer("second");
-        assertThat(unloadedMark()).doesNotExist();
+        assertThat(reloadMark()).doesNotExist();
     }
 
     @Test
@@ -90,7 +90,7 @@ abstract class ReloadRecipeContract {
         assertAccepted("first");
 
         assertThat(log()).contains("is not running");
-        assertThat(unloadedMark()).exists();
+        assertThat(reloadMark()).exists();
     }
 
     @Test
@@ -112,7 +112,7 @@ abstract class ReloadRecipeContract {
         assertAccepted("second");
 
         assertThat(log()).contains("is not running");
-        assertThat(unloadedMark()).exists();
+        assertThat(reloadMark()).exists();
     }
 
     static ServerSocket occupyPort() throws IOException {
@@ -123,8 +123,8 @@ abstract class ReloadRecipeContract {
         return home.resolve("program.conf");
     }
 
-    private Path unloadedMark() {
-        return home.resolve(".program.conf.confab-unloaded");
+    private Path reloadMark() {
+        return home.resolve(".program.conf.confab-reload-pending");
     }
 
     void startProgram(String command) throws IOException {

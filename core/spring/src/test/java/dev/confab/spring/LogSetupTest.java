@@ -47,7 +47,7 @@ final class LogSetupTest {
                         "to=logs-1:514/north INFO started",
                         "DEBUG level of Confab",
                         "DEBUG level of the application",
-                        "the log needs a restart to take logging.file.name, shared.host",
+                        "LoggingSystem needs a restart to take logging.file.name, shared.host",
                         "to=logs-1:514/north INFO after the second application")
                 .containsPattern("pending: .*shared.host")
                 .doesNotContain("collector.us", "ignores the stored values");

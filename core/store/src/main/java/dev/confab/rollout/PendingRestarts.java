@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The changed keys that beans of running applications take only at their next start. Immutable.
+ * The changed keys that beans of running applications, or the programs of agents, take only at their next start. Immutable.
  *
  * @param keys sorted by node, namespace, key and bean; at most a thousand of each node
  * @param silent the nodes that did not answer, or whose release does not know the question; sorted

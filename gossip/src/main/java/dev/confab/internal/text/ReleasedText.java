@@ -36,6 +36,9 @@ public enum ReleasedText {
     /** Likewise, if a sealed text is damaged. */
     DAMAGED_SEALED_TEXT("plaintext or a whole sealed text"),
 
+    /** The start of a write's warning of a schedule. A plan names that schedule itself, so the command line leaves this one out. */
+    SCHEDULED_CHANGE("scheduled change "),
+
     /** What a violation has found of a required key. */
     MISSING_VALUE("missing"),
 

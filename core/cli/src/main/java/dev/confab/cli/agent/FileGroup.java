@@ -35,7 +35,7 @@ final class FileGroup {
     private final List<ManagedFile> files;
     private final CheckDirectories checkDirectories;
     private final Backoff retry;
-    private final Backoff repetition;
+    private final Backoff reloadRetry;
     private State state = State.CHANGED;
     private int refusals;
 
@@ -43,7 +43,7 @@ final class FileGroup {
         this.files = files;
         this.checkDirectories = checkDirectories;
         this.retry = new Backoff(nanoTime);
-        this.repetition = new Backoff(nanoTime);
+        this.reloadRetry = new Backoff(nanoTime);
     }
 
     static List<FileGroup> of(List<ManagedFile> all, CheckDirectories checkDirectories, LongSupplier nanoTime) {
@@ -86,7 +86,7 @@ final class FileGroup {
         if (state == State.CHANGED || nanosUntilRetry() <= 0) {
             install();
             return true;
-        } else if (nanosUntilRepetition() <= 0) {
+        } else if (nanosUntilReloadRetry() <= 0) {
             repeatReload();
         }
         return false;
@@ -103,9 +103,9 @@ final class FileGroup {
             retryLater(outcome == Outcome.BLOCKED ? MACHINE_RETRY_MAX : RETRY_MAX);
         }
         if (outcome == Outcome.INSTALLED && installation.hasRunReload()) {
-            repetition.reset();
-            repetition.postpone(MACHINE_RETRY_MAX);
-        } else if (nanosUntilRepetition() <= 0) {
+            reloadRetry.reset();
+            reloadRetry.postpone(MACHINE_RETRY_MAX);
+        } else if (nanosUntilReloadRetry() <= 0) {
             repeatReload(); // as after a start with a corrected command
         }
     }
@@ -113,7 +113,7 @@ final class FileGroup {
     /** Only a reload that passes shows that the program has the files: it may have been running all the time. */
     private void repeatReload() throws InterruptedException {
         boolean hasPassed = new Installation(files, checkDirectories).repeatReload();
-        repetition.postpone(hasPassed ? MACHINE_RETRY_MAX : RETRY_MAX);
+        reloadRetry.postpone(hasPassed ? MACHINE_RETRY_MAX : RETRY_MAX);
     }
 
     private void compareWithDisk() throws InterruptedException {
@@ -143,16 +143,16 @@ final class FileGroup {
 
     /** {@code Long.MAX_VALUE} if nothing is planned. */
     long nanosUntilDue() {
-        return Math.min(nanosUntilRetry(), nanosUntilRepetition());
+        return Math.min(nanosUntilRetry(), nanosUntilReloadRetry());
     }
 
     private long nanosUntilRetry() {
         return state == State.RETRYING && isUnedited() ? retry.nanosLeft() : Long.MAX_VALUE;
     }
 
-    private long nanosUntilRepetition() {
-        boolean isPlanned = files.stream().anyMatch(ManagedFile::isUnloaded) && isUnedited();
-        return isPlanned ? repetition.nanosLeft() : Long.MAX_VALUE;
+    private long nanosUntilReloadRetry() {
+        boolean isPlanned = files.stream().anyMatch(ManagedFile::isReloadPending) && isUnedited();
+        return isPlanned ? reloadRetry.nanosLeft() : Long.MAX_VALUE;
     }
 
     /** An edit may be the emergency fix for this very failure, so no retry replaces it. It is unchecked, so no repetition loads it. */

@@ -70,7 +70,7 @@ final class Installation {
 
     /** For files that the program has not loaded: it may run by now. Returns whether the command has passed. Undoes nothing. */
     boolean repeatReload() throws InterruptedException {
-        boolean hasPassed = reload(unloaded());
+        boolean hasPassed = reload(withPendingReload());
         failures.forEach((file, reason) ->
                 Log.of(Agent.class).warn("the program has not loaded {} yet: {}", file.path(), reason.getMessage()));
         return hasPassed;
@@ -148,7 +148,9 @@ final class Installation {
                             path);
         }
         return forEach(
-                Stream.concat(due.stream(), unloaded().stream()).distinct().toList(),
+                Stream.concat(due.stream(), withPendingReload().stream())
+                        .distinct()
+                        .toList(),
                 file -> file.target().onReloaded(result));
     }
 
@@ -176,8 +178,8 @@ final class Installation {
                 .toList();
     }
 
-    private List<ManagedFile> unloaded() {
-        return files.stream().filter(ManagedFile::isUnloaded).toList();
+    private List<ManagedFile> withPendingReload() {
+        return files.stream().filter(ManagedFile::isReloadPending).toList();
     }
 
     private void rejectTheOthers() {

@@ -148,7 +148,7 @@ final class ManagedFile {
         if (rejection == null) {
             lastGood = values;
         }
-        if (!isUnloaded()) {
+        if (!isReloadPending()) {
             lastLoaded = lastGood;
         }
         RejectedException drift = target.drift();
@@ -188,14 +188,14 @@ final class ManagedFile {
     }
 
     /** Whether the file waits for a program that its reload command has not found. */
-    boolean isUnloaded() {
-        return options.reload() != null && target.isUnloaded();
+    boolean isReloadPending() {
+        return options.reload() != null && target.isReloadPending();
     }
 
     /** After {@link #finish}: the keys that the file has and the program may lack. All, if it is not known which they are. */
     Stream<PendingRestart> pendingRestarts() {
         LayeredValues written = lastGood;
-        if (written == null || !isUnloaded()) {
+        if (written == null || !isReloadPending()) {
             return Stream.empty();
         }
         Set<String> keys = changed(lastLoaded, written);

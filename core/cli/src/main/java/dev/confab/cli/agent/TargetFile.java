@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A file that another program reads. It is replaced by renames, so no reader sees half of it. Until the program has reloaded, the old
  * file stays as a backup, which after a kill also shows that a reload is due. If there was no old file, the backup is an empty directory.
- * If the program was not running, another empty directory marks the file as unloaded, also for the agent's next start.
+ * If the program was not running, another empty directory marks its reload as pending, also for the agent's next start.
  *
  * <p>These helper files are hidden and lack the extension, so that {@code *.conf} misses them, and they never hold unchecked content.
  * Confined to one thread.
@@ -32,7 +32,7 @@ final class TargetFile {
     private Path path; // without links
     private byte @Nullable [] left; // what the last attempt has left on disk, to notice an edit; null if no file
     private byte @Nullable [] accepted; // what comes back after a deletion: the last good content, never an edit
-    private byte @Nullable [] loaded; // what the program had before the file became unloaded; null if unknown
+    private byte @Nullable [] loaded; // what the program had before its reload became pending; null if unknown
     private FileAccess acceptedAccess;
     private @Nullable RejectedException drift;
 
@@ -128,19 +128,19 @@ final class TargetFile {
     }
 
     /** Whether the content has changed since the reload command last found the program running. */
-    boolean isUnloaded() {
-        return Files.exists(unloadedMark());
+    boolean isReloadPending() {
+        return Files.exists(reloadMark());
     }
 
     /** Takes the result of a reload command that has passed. */
     void onReloaded(ReloadCommand.Result result) throws IOException {
-        if (!isUnloaded()) {
+        if (!isReloadPending()) {
             loaded = accepted;
         }
         if (result == ReloadCommand.Result.RELOADED || Arrays.equals(loaded, left)) {
-            Files.deleteIfExists(unloadedMark());
-        } else if (!isUnloaded()) {
-            Files.createDirectory(unloadedMark());
+            Files.deleteIfExists(reloadMark());
+        } else if (!isReloadPending()) {
+            Files.createDirectory(reloadMark());
         }
         Files.deleteIfExists(backup());
         left = read(left); // a reload may rewrite its file or consume it, which is no edit or deletion
@@ -223,7 +223,7 @@ final class TargetFile {
         return path.resolveSibling("." + path.getFileName() + ".confab-old");
     }
 
-    private Path unloadedMark() {
-        return path.resolveSibling("." + path.getFileName() + ".confab-unloaded");
+    private Path reloadMark() {
+        return path.resolveSibling("." + path.getFileName() + ".confab-reload-pending");
     }
 }

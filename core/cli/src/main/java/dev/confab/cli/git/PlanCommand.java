@@ -28,7 +28,7 @@ import dev.confab.internal.directory.NamespaceFiles;
 import dev.confab.internal.directory.SchemaFile;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
-import dev.confab.internal.write.OverrideWarnings;
+import dev.confab.internal.text.ReleasedText;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +140,7 @@ public final class PlanCommand extends ClusterCommand {
     /** The plan itself names each schedule that its reader may read. */
     private static DryRunView withoutSchedules(DryRunView dryRun) {
         Set<String> named = dryRun.warnings().stream()
-                .filter(warning -> warning.startsWith(OverrideWarnings.SCHEDULED))
+                .filter(ReleasedText.SCHEDULED_CHANGE::begins)
                 .collect(Collectors.toSet());
         return new WarningFilter(named).apply(dryRun);
     }

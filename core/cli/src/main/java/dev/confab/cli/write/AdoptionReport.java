@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 /**
  * Which nodes applied or rejected a write. Each node is in exactly one of applied, rejecting, pending, silent and vanished. Immutable.
  *
- * @param isWritten whether the write has named a key. One that changed nothing waits for an earlier commit, which may have had more
+ * @param isWritten selects the written keys. A write without changes waits for an earlier commit, which may have other keys too
  */
 public record AdoptionReport(AdoptionView adoption, Collection<String> namespaces, Predicate<String> isWritten) {
     private static final Duration ASK_MAX = ApiLimits.ADOPTION_WAIT_MAX;

@@ -71,7 +71,7 @@ final class HiddenKeyViews {
                         .put(key.key(), key.by().name()));
         List<HiddenView> views = new ArrayList<>();
         groups.forEach((group, names) ->
-                views.add(new HiddenView(group.namespace(), group.cause().words(), names, group.nodes())));
+                views.add(new HiddenView(group.namespace(), group.cause().label(), names, group.nodes())));
         views.sort(Comparator.comparing(HiddenView::namespace)
                 .thenComparing(HiddenView::cause)
                 .thenComparing(view -> view.nodes().toString()));

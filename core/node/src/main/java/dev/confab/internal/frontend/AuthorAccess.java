@@ -22,7 +22,7 @@ public interface AuthorAccess {
      * What the caller of an operation may do.
      *
      * @param usesKeys whether its writes may decrypt with the node's private keys
-     * @param mayRead the namespaces that the warnings of its writes may tell of
+     * @param mayRead the namespaces that the warnings of its writes may name
      */
     record Rights(boolean usesKeys, Predicate<String> mayRead) {}
 

@@ -341,11 +341,11 @@ public final class Node implements AutoCloseable {
         return rolloutAborts.count();
     }
 
-    /** What can be asked of all nodes. */
     public OverrideLog overrideLog() {
         return overrideLog;
     }
 
+    /** What can be asked of all nodes. */
     public Surveys surveys() {
         return surveys;
     }

@@ -1,6 +1,7 @@
 /**
- * Who has a revision ({@link dev.confab.internal.usage.AdoptionSurvey}) and who reads which keys ({@link
- * dev.confab.internal.usage.UsageSurvey}). Nodes are asked when somebody wants to know; nothing is collected in between.
+ * Who has a revision ({@link dev.confab.internal.usage.AdoptionSurvey}), who reads which keys ({@link
+ * dev.confab.internal.usage.UsageSurvey}), and who reads something else in their place ({@link dev.confab.internal.usage.HidingSurvey}).
+ * Nodes are asked when somebody wants to know; nothing is collected in between.
  */
 @NullMarked
 package dev.confab.internal.usage;

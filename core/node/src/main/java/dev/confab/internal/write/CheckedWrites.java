@@ -9,7 +9,6 @@ import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
-import dev.confab.internal.state.OutcomeWarnings;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seal;
@@ -198,7 +197,7 @@ public final class CheckedWrites {
             NodeChecks.Look look = checks.look(state, cause, command, encryption, looks);
             encryption.spend(nanoTime.getAsLong() - begunNanos);
             if (look.isPassed()) {
-                mayWarn = Warnings.mayApply(state, command) || OverrideWarnings.mayApply(state, command);
+                mayWarn = Warnings.mayApply(state, command);
                 vitals.whenComplete(
                         send(NodeChecks.guarded(look.command(), conditions())),
                         (outcome, failure) -> answered(state, outcome, failure));
@@ -254,17 +253,12 @@ public final class CheckedWrites {
             State state = replica.state();
             try {
                 if (state.revision() >= outcome.revision()) {
-                    OutcomeWarnings.attach(outcome, Warnings.of(state, command, by.mayRead()));
-                    if (outcome instanceof Outcome.Committed) {
-                        State before = seen.revision() + 1 == state.revision()
-                                ? seen
-                                : replica.commit(outcome.revision())
-                                        .map(own -> own.undoneIn(state))
-                                        .orElse(seen);
-                        OutcomeWarnings.attach(outcome, Warnings.ofEdits(before, state, command));
-                    }
-                    OutcomeWarnings.attach(
-                            outcome, new OverrideWarnings(seen, command, by.mayRead()).of(outcome, state));
+                    State before = outcome instanceof Outcome.Committed && seen.revision() + 1 != state.revision()
+                            ? replica.commit(outcome.revision())
+                                    .map(own -> own.undoneIn(state))
+                                    .orElse(seen)
+                            : seen;
+                    Warnings.attach(outcome, command, new Warnings.Step(before, state), by.mayRead());
                 }
             } finally {
                 told.complete(outcome);

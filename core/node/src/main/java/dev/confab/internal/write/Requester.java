@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 /**
  * On whose behalf a node asks the leader for something, why, and with which token. Immutable.
  *
- * @param mayRead the namespaces that its warnings may tell of
+ * @param mayRead the namespaces that its warnings may name
  */
 public record Requester(String author, String reason, BearerToken token, Predicate<String> mayRead) {
 

@@ -9,7 +9,7 @@ import java.util.Locale;
  */
 public record Hider(Kind kind, String name) {
 
-    /** Other nodes and scripts get the names of these constants, so they must not change. */
+    /** Other nodes get the names of these constants, and scripts their labels, so they must not change. */
     public enum Kind {
         LAYER,
         /** Another key of the same layer, such as {@code %prod.size} in Quarkus. */
@@ -26,7 +26,7 @@ public record Hider(Kind kind, String name) {
         }
 
         /** As in {@code system property}. */
-        public String words() {
+        public String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }
     }
@@ -34,6 +34,6 @@ public record Hider(Kind kind, String name) {
     /** As in {@code the variable POOL_SIZE}. */
     @Override
     public String toString() {
-        return "the " + kind.words() + " " + name;
+        return "the " + kind.label() + " " + name;
     }
 }

@@ -70,7 +70,7 @@ public record BrokenList(
     }
 
     /** As {@link #toString}, but without the details of a scheduled change unless all its namespaces may be read. */
-    public String toldTo(Predicate<String> mayRead) {
+    public String describeFor(Predicate<String> mayRead) {
         return pending == null || pending.namespaces().stream().allMatch(mayRead)
                 ? toString()
                 : "the list " + name + " in " + namespace + " conflicts at " + pending.due()

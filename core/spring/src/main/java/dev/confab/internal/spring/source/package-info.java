@@ -1,5 +1,5 @@
 /**
- * The layers of a node as Spring's properties: their values, placeholders and secrets, and which of them changed. Updating beans stays out. Read
+ * The layers of a node as Spring's properties: their values, placeholders and secrets, and which of them changed or are hidden. Updating beans stays out. Read
  * {@link dev.confab.internal.spring.source.ConfabPropertySource} first.
  */
 @NullMarked

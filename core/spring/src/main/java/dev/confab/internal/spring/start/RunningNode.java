@@ -149,10 +149,10 @@ public final class RunningNode {
     /** Once for a hierarchy of contexts. A stored value of the option must not end the warning. */
     private static void warnIfExactValuesIsUnset(ConfigurableApplicationContext context) {
         ApplicationContext parent = context.getParent();
-        boolean isMeant = !new OwnEnvironment(context.getEnvironment())
+        boolean isSetToFalse = !new OwnEnvironment(context.getEnvironment())
                 .flag(ValueSyntax.EXACT_VALUES)
                 .orElse(true);
-        if (!isMeant
+        if (!isSetToFalse
                 && !TestContexts.isMarked(context.getEnvironment())
                 && !NodeMode.isTraining()
                 && (parent == null || !parent.containsBean(NODE_BEAN))) {

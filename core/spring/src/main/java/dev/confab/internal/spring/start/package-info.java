@@ -1,5 +1,5 @@
 /**
- * Reads {@code confab.*}, and starts, shares and closes the node of an application. Spring's events arrive in {@code
+ * Reads {@code confab.*}, and starts, shares and closes the node of an application, and sets up its log again. Spring's events arrive in {@code
  * dev.confab.spring.NodeStarter}. Read {@link dev.confab.internal.spring.start.RunningNode} first.
  */
 @NullMarked

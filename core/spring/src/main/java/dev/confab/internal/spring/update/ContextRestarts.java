@@ -39,7 +39,7 @@ final class ContextRestarts {
         PropertyCondition.in(beans)
                 .forEach((bean, readers) -> readers.forEach(one -> declared.add(new FixedValue(bean, one, start))));
         if (beans.getSingleton(LogProperties.BEAN_NAME) instanceof LogProperties log) {
-            declared.add(new FixedValue("the log", log, log.start()));
+            declared.add(new FixedValue("LoggingSystem", log, log.start()));
         }
     }
 

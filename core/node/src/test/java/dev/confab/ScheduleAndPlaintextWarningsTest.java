@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The warnings for keys that a schedule will overwrite, or that a sealed value hides. */
 @Tag("slow")
-final class OverrideWarningsTest {
+final class ScheduleAndPlaintextWarningsTest {
 
     private static final String APP = "prod/orders";
     private static final String SECRETS = APP + "/secrets";

@@ -1,7 +1,8 @@
-// Words for the keys that a node has not taken: those that are hidden, and those that wait for a restart.
+// Formats the keys that a node has not taken: those that are hidden, and those that wait for a restart.
 import { count } from '../ui.js';
 
 const NAMES_MAX = 5;
+const NEEDS_RESTART = 'needs a restart';
 
 /** @param {string[]} all */
 function names(all) {
@@ -33,14 +34,13 @@ export function restartState(bean) {
     if (isProgramDown(bean)) {
         return 'was not reloaded';
     }
-    return bean.endsWith(' (possibly)') ? 'may need a restart' : 'needs a restart';
+    return bean.endsWith(' (possibly)') ? 'may need a restart' : NEEDS_RESTART;
 }
 
 /** @param {Api['Restart']} restart */
 export function restartDetails({ namespace, key, bean }) {
-    return mayHelp(bean) && !isProgramDown(bean)
-        ? `${bean} takes ${key} of ${namespace} only at the start`
-        : `${key} of ${namespace}: ${bean}`;
+    const needsRestart = restartState(bean) === NEEDS_RESTART;
+    return needsRestart ? `${bean} takes ${key} of ${namespace} only at the start` : `${key} of ${namespace}: ${bean}`;
 }
 
 /** @param {string} bean */
