@@ -57,7 +57,7 @@ final class HiddenKeysTest {
         shop.map("staged/orders").put("size", "2").join();
         LayeredMap layers = shop.node().layered("staged", "orders");
 
-        Ended dryRun = shop.run("rollout", "start", "staged", "size=3", "--steps=1", "--dry-run");
+        Ended dryRun = shop.run("rollout", "start", "staged", "size=3", "--steps=1", "--preview");
 
         assertThat(dryRun.out() + dryRun.err())
                 .contains("warning: size is hidden by the layer staged/orders on 1 node");
