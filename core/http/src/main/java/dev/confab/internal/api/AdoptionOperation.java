@@ -49,7 +49,7 @@ final class AdoptionOperation {
         pending.removeAll(rejecting.keySet());
         silent.removeIf(node -> rejecting.containsKey(node) || pending.contains(node));
         applied.removeIf(node -> rejecting.containsKey(node) || pending.contains(node) || silent.contains(node));
-        call.refresh(); // this node may have got the revisions only during the wait
+        call.refreshWithoutTokenCheck(); // this node may have got the revisions only during the wait
         vanished.addAll(call.confab().vanishedNodes());
         List.of(applied, rejecting.keySet(), pending, silent).forEach(vanished::removeAll);
         return new AdoptionView(

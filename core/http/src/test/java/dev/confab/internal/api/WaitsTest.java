@@ -182,6 +182,14 @@ final class WaitsTest extends SharedCluster {
     }
 
     @Test
+    @Tag("system")
+    void shouldReportTheNodesToAWriterWhoseJwtExpiresDuringTheWait() {
+        ApiClient ann = user(Duration.ofSeconds(3 - 30));
+
+        ann.send("GET adoption?revision=999999&wait=4s").is("200");
+    }
+
+    @Test
     void shouldEndAWaitWhenTheNodeCloses() {
         CompletableFuture<Answer> wait = waiting(client, "keys/prod/never/a");
 
