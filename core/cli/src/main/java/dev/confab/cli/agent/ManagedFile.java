@@ -224,7 +224,7 @@ final class ManagedFile {
         return known == null
                 ? Map.of()
                 : HigherLayers.hiders(
-                        known.layers(),
+                        List.of(known.layers()),
                         known.state(),
                         namespace,
                         keys.stream().filter(this::reads).toList());

@@ -10,6 +10,7 @@ import dev.confab.internal.text.Log;
 import dev.confab.internal.usage.HiddenKeys;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -44,7 +45,10 @@ public final class OverrideLog {
         Map<String, Hider> hiders = new HashMap<>();
         for (String namespace : layers.namespaces()) {
             HigherLayers.hiders(
-                            layers, state, namespace, state.namespace(namespace).keys())
+                            List.of(layers),
+                            state,
+                            namespace,
+                            state.namespace(namespace).keys())
                     .forEach(hiders::putIfAbsent);
         }
         HiddenKeys.log(LOG, hiders);

@@ -22,14 +22,13 @@ public final class HiddenKeys {
 
     private HiddenKeys() {}
 
-    /** Returns what hides each of those keys. Takes time in proportion to keys times views, so not on the node loop. */
+    /** Returns what hides each of those keys. Takes time in proportion to the keys and the views, so not on the node loop. */
     static Map<String, Hider> of(ReadPath reads, String namespace, Collection<String> keys) {
         State state = reads.readableState().state();
-        Map<String, Hider> hiders = new HashMap<>();
-        reads.views().over(namespace).stream()
+        List<Layers> views = reads.views().over(namespace).stream()
                 .sorted(Comparator.comparing(Layers::toString))
-                .forEach(layers ->
-                        HigherLayers.hiders(layers, state, namespace, keys).forEach(hiders::putIfAbsent));
+                .toList();
+        Map<String, Hider> hiders = new HashMap<>(HigherLayers.hiders(views, state, namespace, keys));
         if (!hiders.isEmpty()) {
             Predicate<String> isBound = reads.beans().binds(namespace); // a file of the agent can leave out layers
             hiders.keySet().removeIf(isBound);

@@ -13,63 +13,113 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Finds the keys of a namespace that the layers above it hide: by the same key, by another spelling, or by their own list. */
+/**
+ * Finds the keys of a namespace that the layers above it hide: by the same key, by another spelling, or by their own list. A node may have
+ * a small layer for each of many tenants, so a layer costs as much as its own keys if those are fewer. Used once.
+ */
 public final class HigherLayers {
 
-    private HigherLayers() {}
+    private final Namespace own;
+    private final Map<String, Set<String>> keysByRoot;
+    private final Map<String, Root> roots = new HashMap<>();
+    private final Map<String, Hider> hiders = new HashMap<>();
 
-    /** Returns the highest layer or override that hides each of those keys. They need not be stored. */
-    public static Map<String, Hider> hiders(Layers layers, State state, String namespace, Collection<String> keys) {
-        Map<String, Hider> hiders = new HashMap<>();
-        int at = layers.namespaces().indexOf(namespace);
-        if (at < 0 || (at == 0 && layers.overrides().isEmpty())) {
-            return hiders;
-        }
-        Namespace own = state.namespace(namespace);
-        Map<String, List<String>> byRoot = keys.stream().collect(Collectors.groupingBy(Namespace::rootOf));
-        for (LocalLayer layer : layers.overrides()) {
-            replacements(layer.namespace(), own, byRoot)
-                    .forEach((key, by) -> hiders.putIfAbsent(key, layer.originOf(by)));
-            if (layer.areVariables()) {
-                addVariables(layer, keys, hiders);
-            }
-        }
-        for (String name : layers.namespaces().subList(0, at)) {
-            Hider layer = new Hider(Hider.Kind.LAYER, name);
-            replacements(state.namespace(name), own, byRoot).keySet().forEach(key -> hiders.putIfAbsent(key, layer));
-        }
-        return hiders;
+    private HigherLayers(Namespace own, Collection<String> keys) {
+        this.own = own;
+        this.keysByRoot = keys.stream().collect(Collectors.groupingBy(Namespace::rootOf, Collectors.toSet()));
     }
 
-    /** Maps each hidden key to a key of the higher layer that takes its place. */
-    private static Map<String, String> replacements(Namespace higher, Namespace own, Map<String, List<String>> byRoot) {
-        Map<String, String> replacements = new HashMap<>();
-        byRoot.forEach((root, keys) -> {
-            Set<String> above = new HashSet<>(higher.related(root));
-            if (above.isEmpty()) {
-                return;
+    /** Returns the highest layer or override that hides each of those keys, in the first view that has one. They need not be stored. */
+    public static Map<String, Hider> hiders(
+            List<Layers> views, State state, String namespace, Collection<String> keys) {
+        HigherLayers search = new HigherLayers(state.namespace(namespace), keys);
+        Set<LocalLayer> seenOverrides = new HashSet<>();
+        Set<String> seenNames = new HashSet<>();
+        for (Layers view : views) {
+            int at = view.namespaces().indexOf(namespace);
+            if (at < 0) {
+                continue;
             }
-            Set<String> below = new HashSet<>(own.related(root));
-            below.addAll(keys);
-            Set<String> hidden = KeyGroups.hidden(above, below);
-            String first = Collections.min(above);
-            for (String key : keys) {
-                if (above.contains(key) || hidden.contains(key)) {
-                    replacements.put(key, above.contains(key) ? key : first);
+            for (LocalLayer layer : view.overrides()) {
+                if (seenOverrides.add(layer)) {
+                    search.addOverrides(layer, keys);
                 }
             }
-        });
-        return replacements;
+            for (String name : view.namespaces().subList(0, at)) {
+                if (seenNames.add(name)) {
+                    search.add(state.namespace(name), key -> new Hider(Hider.Kind.LAYER, name));
+                }
+            }
+        }
+        return search.hiders;
     }
 
     /** A setting for {@code maxWait} also reads {@code MAX_WAIT}, whose key is {@code max.wait}. */
-    private static void addVariables(LocalLayer layer, Collection<String> keys, Map<String, Hider> hiders) {
-        for (String key : keys) {
-            layer.namespace()
-                    .spellings(KeyNames.asVariable(key))
-                    .forEach(by -> hiders.putIfAbsent(key, layer.originOf(by)));
+    private void addOverrides(LocalLayer layer, Collection<String> keys) {
+        add(layer.namespace(), layer::originOf);
+        if (layer.areVariables()) {
+            for (String key : keys) {
+                layer.namespace()
+                        .spellings(KeyNames.asVariable(key))
+                        .forEach(by -> hiders.putIfAbsent(key, layer.originOf(by)));
+            }
+        }
+    }
+
+    /** @param origin names a key of the higher layer */
+    private void add(Namespace higher, Function<String, Hider> origin) {
+        Set<String> candidates = higher.size() < keysByRoot.size()
+                ? higher.keys().stream().map(Namespace::rootOf).collect(Collectors.toSet())
+                : keysByRoot.keySet();
+        for (String root : candidates) {
+            Set<String> keys = keysByRoot.getOrDefault(root, Set.of());
+            List<String> above = keys.isEmpty() ? List.of() : higher.related(root);
+            if (!above.isEmpty()) {
+                roots.computeIfAbsent(root, first -> new Root(keys, own.related(root)))
+                        .add(new HashSet<>(above), origin);
+            }
+        }
+    }
+
+    /** The keys of one root. They are many if a number follows it, as in {@code item.17.price}, so they are grouped only once. */
+    private final class Root {
+
+        private final Set<String> keys;
+        private final Set<String> below;
+        private final KeyGroups groups;
+        private final Map<String, List<String>> unhiddenByGroup;
+
+        Root(Set<String> keys, List<String> stored) {
+            this.keys = keys;
+            this.below = new HashSet<>(stored);
+            below.addAll(keys);
+            this.groups = KeyGroups.of(List.of(below));
+            this.unhiddenByGroup =
+                    keys.stream().collect(Collectors.groupingBy(groups::of, HashMap::new, Collectors.toList()));
+        }
+
+        void add(Set<String> above, Function<String, Hider> origin) {
+            above.stream().filter(keys::contains).forEach(key -> hiders.putIfAbsent(key, origin.apply(key)));
+            Hider first = origin.apply(Collections.min(above));
+            if (hasOtherList(above)) {
+                KeyGroups.hidden(above, below).stream()
+                        .filter(keys::contains)
+                        .forEach(key -> hiders.putIfAbsent(key, first));
+                return;
+            }
+            for (String group : groups.taken(above, below)) {
+                unhiddenByGroup.getOrDefault(group, List.of()).forEach(key -> hiders.putIfAbsent(key, first));
+                unhiddenByGroup.remove(group);
+            }
+        }
+
+        /** Such a list changes the groups. */
+        private boolean hasOtherList(Set<String> above) {
+            KeyGroups higher = KeyGroups.of(List.of(above));
+            return above.stream().map(higher::of).anyMatch(group -> higher.isList(group) && !groups.isList(group));
         }
     }
 }
