@@ -1113,10 +1113,12 @@ components:
       vanished: {$ref: '#/components/schemas/Texts', description: They stopped answering within the last hour without leaving.},
       restarts: {type: array, items: {allOf: [{$ref: '#/components/schemas/Restart'}], type: object, unevaluatedProperties: false, required: [node], properties: {
         node: {type: string}}}},
+      hiddenKeysUnknown: {$ref: '#/components/schemas/Texts', description: 'The nodes of releases before 0.8.0, which cannot say what they hide.'},
       hiddenKeys: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: Among the keys whose last change was one of the revisions.}}}
     HiddenKeys: {type: object, additionalProperties: false, required: [hiddenKeys], properties: {
+      hiddenKeysUnknown: {$ref: '#/components/schemas/Texts', description: 'The nodes of releases before 0.8.0, which cannot say what they hide.'},
       hiddenKeys: {type: array, items: {$ref: '#/components/schemas/Hidden'}}}}
-    Hidden: {description: Keys that one kind of source hides on the same nodes. Nodes before 0.8.0 report none., type: object, additionalProperties: false,
+    Hidden: {description: Keys that one kind of source hides on the same nodes., type: object, additionalProperties: false,
       required: [namespace, cause, keys, nodes], properties: {
       namespace: {type: string}, nodes: {$ref: '#/components/schemas/Texts'},
       cause: {type: string, description: 'One of layer, key, variable, argument, system property, property source and override.'},

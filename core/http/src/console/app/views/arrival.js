@@ -10,7 +10,7 @@ export function Arrival({ at: { revision, ns, also } }) {
     const adoption = useApi('Adoption', 'adoption', { query: { revision }, everyMillis: 5000 });
     return all(
         h('h1', null, `Saved as revision ${revision}`),
-        loaded(adoption, ({ applied, rejecting, pending, silent, vanished = [], restarts, hiddenKeys = [] }) => {
+        loaded(adoption, ({ applied, rejecting, pending, silent, vanished = [], restarts, hiddenKeys = [], hiddenKeysUnknown = [] }) => {
             const rejections = Object.entries(rejecting);
             const total = applied.length + rejections.length + pending.length + silent.length + vanished.length;
             const hiding = new Set(hiddenKeys.flatMap(({ nodes }) => nodes));
@@ -35,6 +35,11 @@ export function Arrival({ at: { revision, ns, also } }) {
                     rejections.length > 0 && ' A node that rejects a value keeps its last good one, and may fail at its next start.',
                 ),
                 hiddenWarnings(hiddenKeys).map((warning) => note('warn', warning)),
+                hiddenKeysUnknown.length > 0 &&
+                    note(
+                        'info',
+                        `${count(hiddenKeysUnknown.length, 'node')} of a release before 0.8.0 cannot say whether something hides the change.`,
+                    ),
                 table(['Node', 'State', 'Details'], rows),
             ];
         }),

@@ -42,7 +42,8 @@ final class HiddenKeysSizeTest {
                         .node(confab)
                         .surveys()
                         .hiddenKeys(Map.of("shop", keys))
-                        .join();
+                        .join()
+                        .findings();
             }
 
             assertThat(findings)

@@ -117,7 +117,8 @@ final class WaitOptionTest {
                      {"node":"a","namespace":"prod","key":"idle","bean":"EnvConfigSource overrides it (a restart does not help)"}],
          "hiddenKeys":[{"namespace":"prod","cause":"variable","keys":{"idle":"IDLE"},"nodes":["a"]},
                        {"namespace":"prod","cause":"variable","keys":{"max":"MAX"},"nodes":["a","b"]},
-                       {"namespace":"test","cause":"layer","keys":{"max":"test/orders"},"nodes":["b"]}]}""");
+                       {"namespace":"test","cause":"layer","keys":{"max":"test/orders"},"nodes":["b"]}],
+         "hiddenKeysUnknown":["e"]}""");
 
         Report report = new AdoptionReport(all.as(AdoptionView.class), List.of("prod"), key -> true)
                 .after(Report.NOTHING, false);
@@ -126,6 +127,7 @@ final class WaitOptionTest {
                 c, d reject it: size is no number
                 a, b need a restart: their bean pool takes url, user only at the start
                 warning: idle, max are hidden by the variable IDLE, the variable MAX on 2 nodes: a, b
+                warning: these nodes are older than 0.8.0, and cannot say whether something hides the change: e
                 the change is stored""");
     }
 

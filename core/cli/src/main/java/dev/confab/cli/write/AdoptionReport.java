@@ -111,6 +111,10 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                 .filter(key -> key.mayHelp() || !isHidden(key))
                 .toList()));
         HiddenView.warnings(hiddenKeys()).forEach(warning -> lines.add("warning: " + warning));
+        addNodes(
+                lines,
+                "warning: these nodes are older than 0.8.0, and cannot say whether something hides the change: ",
+                adoption.hiddenKeysUnknown());
         addNodes(lines, "not applied yet by ", adoption.pending());
         addNodes(lines, "no answer from ", adoption.silent());
         addNodes(

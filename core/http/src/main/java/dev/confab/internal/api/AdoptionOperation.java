@@ -3,6 +3,7 @@ package dev.confab.internal.api;
 import dev.confab.access.Grant;
 import dev.confab.history.HistoryRange;
 import dev.confab.internal.api.message.NodeMessages.AdoptionView;
+import dev.confab.internal.api.message.NodeMessages.HiddenKeysView;
 import dev.confab.rollout.Adoption;
 import java.time.Duration;
 import java.util.Collections;
@@ -52,6 +53,7 @@ final class AdoptionOperation {
         call.refreshWithoutTokenCheck(); // this node may have got the revisions only during the wait
         vanished.addAll(call.confab().vanishedNodes());
         List.of(applied, rejecting.keySet(), pending, silent).forEach(vanished::removeAll);
+        HiddenKeysView hidden = HiddenKeyViews.ofRevisions(call, Set.copyOf(revisions(call)));
         return new AdoptionView(
                 List.copyOf(applied),
                 rejecting,
@@ -61,7 +63,8 @@ final class AdoptionOperation {
                 call.confab().pendingRestarts().join().keys().stream()
                         .filter(key -> call.mayRead(key.namespace()))
                         .toList(),
-                Optional.of(HiddenKeyViews.ofRevisions(call, Set.copyOf(revisions(call)))));
+                Optional.of(hidden.hiddenKeys()),
+                hidden.hiddenKeysUnknown());
     }
 
     /** A node answers for an older revision at once, maybe with a rejection that the newest is about to end. So it is asked again after that. */

@@ -5,6 +5,7 @@ import dev.confab.internal.api.message.NodeMessages.HiddenKeysView;
 import dev.confab.internal.replica.Hider;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.usage.HidingSurvey;
 import dev.confab.internal.usage.HidingSurvey.Finding;
 import dev.confab.internal.usage.HidingSurvey.HiddenKey;
 import java.util.ArrayList;
@@ -29,12 +30,11 @@ final class HiddenKeyViews {
     static Record ofNamespace(Call call) {
         String namespace = call.readableNamespace();
         call.reserveEntries(call.state().namespace(namespace).size());
-        return new HiddenKeysView(
-                of(call, Map.of(namespace, call.state().namespace(namespace).keys())));
+        return of(call, Map.of(namespace, call.state().namespace(namespace).keys()));
     }
 
     /** For the keys whose last change was one of those commits. */
-    static List<HiddenView> ofRevisions(Call call, Set<Long> revisions) {
+    static HiddenKeysView ofRevisions(Call call, Set<Long> revisions) {
         long oldest = Collections.min(revisions);
         Map<String, Set<String>> keys = new TreeMap<>();
         for (String name : call.state().namespaceNames()) {
@@ -63,9 +63,10 @@ final class HiddenKeyViews {
     }
 
     /** For keys by their namespaces, which the caller may read. */
-    static List<HiddenView> of(Call call, Map<String, ? extends Collection<String>> keys) {
+    static HiddenKeysView of(Call call, Map<String, ? extends Collection<String>> keys) {
         Map<Group, Map<String, String>> groups = new HashMap<>();
-        nodesByKey(call, call.node().surveys().hiddenKeys(keys).join())
+        HidingSurvey.Result result = call.node().surveys().hiddenKeys(keys).join();
+        nodesByKey(call, result.findings())
                 .forEach((key, nodes) -> groups.computeIfAbsent(
                                 new Group(key.namespace(), key.by().kind(), nodes), first -> new TreeMap<>())
                         .put(key.key(), key.by().name()));
@@ -75,15 +76,14 @@ final class HiddenKeyViews {
         views.sort(Comparator.comparing(HiddenView::namespace)
                 .thenComparing(HiddenView::cause)
                 .thenComparing(view -> view.nodes().toString()));
-        return views;
+        return new HiddenKeysView(views, result.outdated());
     }
 
     private static Map<HiddenKey, List<String>> nodesByKey(Call call, List<Finding> findings) {
         Map<HiddenKey, List<String>> nodesByKey = new HashMap<>();
         for (Finding finding : findings) {
-            call.reserveEntries(finding.keys().size());
-            Map<List<String>, List<String>> unions =
-                    new HashMap<>(); // shared, or memory would grow with keys times nodes
+            // Keys with the same nodes share one list, or memory would grow with keys times nodes.
+            Map<List<String>, List<String>> unions = new HashMap<>();
             for (HiddenKey key : finding.keys()) {
                 nodesByKey.compute(
                         readable(call, key),

@@ -149,7 +149,7 @@ final class RolloutOperations {
         Map<String, Set<String>> keys = new TreeMap<>();
         candidates.forEach(
                 (namespace, changes) -> keys.put(namespace, changes.values().keySet()));
-        return HiddenView.warnings(HiddenKeyViews.of(call, keys)).stream()
+        return HiddenView.warnings(HiddenKeyViews.of(call, keys).hiddenKeys()).stream()
                 .map(warning -> "warning: " + warning)
                 .toList();
     }

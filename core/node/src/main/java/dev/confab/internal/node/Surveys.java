@@ -71,9 +71,9 @@ public final class Surveys {
     }
 
     /** Takes keys by their namespaces. */
-    public CompletableFuture<List<HidingSurvey.Finding>> hiddenKeys(Map<String, ? extends Collection<String>> keys) {
+    public CompletableFuture<HidingSurvey.Result> hiddenKeys(Map<String, ? extends Collection<String>> keys) {
         if (keys.isEmpty()) {
-            return CompletableFuture.completedFuture(List.of());
+            return CompletableFuture.completedFuture(new HidingSurvey.Result(List.of(), List.of()));
         }
         byte[] question = HidingSurvey.question(keys);
         return onLoop(() -> hiding.ask(question));

@@ -1,5 +1,6 @@
 package dev.confab.internal.usage;
 
+import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
@@ -33,6 +34,9 @@ public final class HidingSurvey {
 
     /** The answer that all those nodes gave. As a rule, the nodes of one application give the same. */
     public record Finding(List<HiddenKey> keys, Set<String> nodes) {}
+
+    /** @param outdated the nodes whose release does not know the question, sorted */
+    public record Result(List<Finding> findings, List<String> outdated) {}
 
     /** Also answers other nodes. */
     public HidingSurvey(NodeContext context, ReadPath reads, Survey survey) {
@@ -80,8 +84,8 @@ public final class HidingSurvey {
         return writer.toBytes();
     }
 
-    /** Leaves out the nodes that do not answer, or whose release does not know the question. */
-    public CompletableFuture<List<Finding>> ask(byte[] question) {
+    /** Leaves out the nodes that do not answer. */
+    public CompletableFuture<Result> ask(byte[] question) {
         Map<ByteBuffer, Finding> byAnswer = new HashMap<>();
         return survey.ask(
                         context.gossip().applications(),
@@ -91,7 +95,9 @@ public final class HidingSurvey {
                                         ByteBuffer.wrap(answer), first -> new Finding(decode(answer), new HashSet<>()))
                                 .nodes()
                                 .add(node.name()))
-                .thenApply(outdated -> List.copyOf(byAnswer.values()));
+                .thenApply(outdated -> new Result(
+                        List.copyOf(byAnswer.values()),
+                        outdated.stream().map(PeerId::name).sorted().toList()));
     }
 
     /** Sorted, so that nodes which hide the same give the same bytes. */

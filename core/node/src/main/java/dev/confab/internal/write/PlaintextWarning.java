@@ -46,7 +46,7 @@ final class PlaintextWarning {
             String layer, State after, String namespace, Map<String, @Nullable String> values) {
         List<String> keys =
                 values.keySet().stream().filter(key -> values.get(key) != null).toList();
-        return HigherLayers.hiders(new Layers(List.of(), List.of(layer, namespace)), after, namespace, keys)
+        return HigherLayers.hiders(List.of(new Layers(List.of(), List.of(layer, namespace))), after, namespace, keys)
                 .keySet();
     }
 }

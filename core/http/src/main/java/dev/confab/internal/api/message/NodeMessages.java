@@ -30,9 +30,11 @@ public interface NodeMessages {
             List<String> silent,
             Optional<List<String>> vanished,
             List<PendingRestarts.Key> restarts,
-            Optional<List<HiddenView>> hiddenKeys) {}
+            Optional<List<HiddenView>> hiddenKeys,
+            List<String> hiddenKeysUnknown) {}
 
-    record HiddenKeysView(List<HiddenView> hiddenKeys) {}
+    /** @param hiddenKeysUnknown the nodes whose release cannot say which keys they hide */
+    record HiddenKeysView(List<HiddenView> hiddenKeys, List<String> hiddenKeysUnknown) {}
 
     record StatusView(
             long revision,
