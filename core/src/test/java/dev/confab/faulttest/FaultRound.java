@@ -143,6 +143,7 @@ final class FaultRound {
         try {
             struck.add(fault.strike(cluster, random));
             pause(fault.millis(random));
+            fault.verify(cluster);
         } catch (Fault.Broken e) {
             broken.add(fault.asked() + ": " + e.getMessage());
         } finally {

@@ -32,6 +32,9 @@ public interface Fault {
      */
     String strike(ProcessCluster cluster, Random random);
 
+    /** Called just before its end. Throws {@link Broken} for harm that no checker of the history sees. */
+    default void verify(ProcessCluster cluster) {}
+
     /** Ends it; nodes that are down are started by the round afterwards. */
     void heal(ProcessCluster cluster);
 

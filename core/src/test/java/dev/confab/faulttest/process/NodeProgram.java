@@ -17,6 +17,7 @@ import dev.confab.history.AuditChange;
 import dev.confab.history.AuditPage;
 import dev.confab.history.HistoryOptions;
 import dev.confab.history.HistoryRange;
+import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.state.Operation;
 import dev.confab.runtime.PeerEvent;
 import java.io.BufferedReader;
@@ -159,6 +160,8 @@ final class NodeProgram {
                 requireLoad().close();
                 yield "";
             }
+            case "time" ->
+                NodeAccess.CONFAB.get().node(confab).replica().state().time().toString();
             case "probe" -> probe(words[1], Long.parseLong(words[2]));
             case "put" ->
                 confab.map(words[1])

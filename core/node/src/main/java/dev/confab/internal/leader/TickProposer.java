@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * each other's place, do no harm. It remembers nothing that a new leader would need. Without a quorum nothing happens, and
  * what was due happens late.
  *
- * <p>When to ask is a question for this machine's clock, or for the log's time where that is ahead: a leader whose clock was
+ * <p>When to ask is a question for the time that this leader stamps, or for the log's time where that is ahead: a leader whose clock was
  * ahead left it there. Confined to the node loop.
  */
 public final class TickProposer implements ReplicaObserver {
@@ -48,7 +48,7 @@ public final class TickProposer implements ReplicaObserver {
         if (own == null || !proposals.areWelcome(own)) {
             return;
         }
-        int due = scheduleIndex().dueBy(now());
+        int due = scheduleIndex().dueBy(now(own));
         if (due > 0) {
             proposals.propose(own, new Command.Tick(), "", Math.min(due, TICKS_MAX));
         }
@@ -63,7 +63,7 @@ public final class TickProposer implements ReplicaObserver {
         if (first.isEmpty()) {
             return Steppable.NEVER;
         }
-        long leftMillis = Math.min(first.getAsLong() - now().toEpochMilli(), LOOK_MILLIS_MAX);
+        long leftMillis = Math.min(first.getAsLong() - now(own).toEpochMilli(), LOOK_MILLIS_MAX);
         return TimeUnit.MILLISECONDS.toNanos(leftMillis);
     }
 
@@ -92,8 +92,8 @@ public final class TickProposer implements ReplicaObserver {
         return known;
     }
 
-    private Instant now() {
-        Instant here = clock.instant();
+    private Instant now(Ledger own) {
+        Instant here = own.timeToStamp(clock.instant());
         Instant agreed = replica.state().time();
         return here.isBefore(agreed) ? agreed : here;
     }

@@ -1,10 +1,12 @@
 package dev.confab.internal.node;
 
+import dev.confab.internal.health.ClockProblems;
 import dev.confab.internal.health.NodeHealth;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.permissions.Permissions;
 import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.rollout.NodeRollouts;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.quota.Capacity;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterLifecycle;
@@ -45,20 +47,23 @@ record NodeProblems(
 
     /** Undecryptable values and failing backups may last, so they neither hide another problem nor are hidden by one. */
     private Optional<String> withLasting(Optional<String> other) {
-        return Stream.of(other, local.view().problem(), backups.problem(), capacity())
+        return Stream.of(other, local.view().problem(), backups.problem(), ofLeader())
                 .flatMap(Optional::stream)
                 .reduce((first, next) -> first + "; " + next);
     }
 
-    /** It is the same on all nodes, so only the leader says it. */
-    private Optional<String> capacity() {
+    /** These are of the whole cluster, so only the leader reports them. */
+    private Optional<String> ofLeader() {
         Ledger own = voting.ledger();
-        return own == null || !own.isLeader()
-                ? Optional.empty()
-                : Stream.of(
-                                Capacity.problem(context.replica().state()),
-                                local.history().problem(Instant.now()))
-                        .flatMap(Optional::stream)
-                        .reduce((first, next) -> first + "; " + next);
+        if (own == null || !own.isLeader()) {
+            return Optional.empty();
+        }
+        State state = context.replica().state();
+        Instant now = context.clock().instant();
+        return Stream.concat(
+                        Stream.of(Capacity.problem(state), local.history().problem(now))
+                                .flatMap(Optional::stream),
+                        ClockProblems.of(own, state.time(), now))
+                .reduce((first, next) -> first + "; " + next);
     }
 }

@@ -15,6 +15,7 @@ import dev.confab.internal.raft.LedgerOptions;
 import dev.confab.internal.raft.MemoryLedger;
 import dev.confab.internal.raft.RaftLedger;
 import dev.confab.internal.raft.ReopeningLedger;
+import dev.confab.internal.raft.VoterClocks;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.text.Log;
@@ -47,6 +48,7 @@ final class LocalLedger {
         this.context = context;
         this.commitPublisher = commitPublisher;
         this.voterTransport = new VoterOnlyTransport(context.transport());
+        VoterClocks.answer(voterTransport, context.clock());
     }
 
     /** This node with its disk, as the other voters count it. The nonce changes when a founding is abandoned. Thread-safe. */

@@ -4,9 +4,12 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -69,6 +72,16 @@ public interface Ledger extends AutoCloseable {
     /** The voters whose ledgers have not answered this leader for some time; none if this voter does not lead. */
     default Set<VoterId> silentVoters() {
         return Set.of();
+    }
+
+    /** The time that this leader gives an entry while its own clock shows that one; see {@link VoterClocks}. */
+    default Instant timeToStamp(Instant own) {
+        return own;
+    }
+
+    /** The voters whose clocks differ from the majority's, each with how far it is ahead. Only a leader knows all clocks. */
+    default SortedMap<PeerId, Duration> wrongClocks() {
+        return Collections.emptySortedMap();
     }
 
     /** The present term; 0 where there is none. */

@@ -2,8 +2,8 @@ package dev.confab.internal.raft;
 
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -40,7 +40,7 @@ public final class Proposer {
     static final byte[] NO_STAMP = {};
 
     private final long origin;
-    private final Clock clock;
+    private final InstantSource clock;
     private final LongSupplier nanoTime;
     private final Function<byte[], CompletableFuture<Void>> append;
     private final Runnable onStuck;
@@ -77,7 +77,7 @@ public final class Proposer {
      */
     Proposer(
             long origin,
-            Clock clock,
+            InstantSource clock,
             LongSupplier nanoTime,
             Function<byte[], CompletableFuture<Void>> append,
             Runnable onStuck,

@@ -24,11 +24,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
@@ -51,6 +53,7 @@ public final class RaftLedger implements Ledger {
     private final VoterId self;
     private final LedgerListener listener;
     private final RaftThreads threads;
+    private final VoterClocks clocks;
     private final Proposer proposer;
     private final ProposalGate gate;
     private final ReplicatedStateMachine stateMachine;
@@ -81,10 +84,11 @@ public final class RaftLedger implements Ledger {
         this.self = self;
         this.listener = listener;
         this.threads = threads;
+        this.clocks = new VoterClocks(self.node(), transport, clock, System::nanoTime);
         // before the engine, whose disk may fail while it is put together: the host tells the proposer
         this.proposer = new Proposer(
                 ThreadLocalRandom.current().nextLong(),
-                clock,
+                () -> timeToStamp(clock.instant()),
                 System::nanoTime,
                 this::append,
                 this::onStuck,
@@ -94,11 +98,12 @@ public final class RaftLedger implements Ledger {
         this.gate = new ProposalGate(stateMachine, proposer, clock);
         LedgerType type = new LedgerType(stateMachine);
         this.engine = new Engine(self, options, transport, addresses, type, host, threads, positionStores, leftOut);
+        engine.observeRequests(clocks::beforeRequest);
         GuardedRaftContext context = engine.context();
         this.leadershipTransfer =
                 new LeadershipTransfer(transport, addresses, context, () -> proposed.get() == 0, engine::forgetLeader);
         this.changes = new VoterChanges(context, leftOut, this::lookWhoVotes);
-        this.voters = new KnownVoters(context, changes, listener::onVoters);
+        this.voters = new KnownVoters(context, changes, this::onVoters);
         this.idleCheck = new IdleCheck(context);
     }
 
@@ -256,6 +261,21 @@ public final class RaftLedger implements Ledger {
     @Override
     public Optional<ConfirmedHead> confirmedHead() {
         return isLeader() ? engine.quorumContact().last() : Optional.empty();
+    }
+
+    private void onVoters(Voters now) {
+        clocks.keepOnly(now);
+        listener.onVoters(now);
+    }
+
+    @Override
+    public Instant timeToStamp(Instant own) {
+        return clocks.timeToStamp(own, voters().votingNodes());
+    }
+
+    @Override
+    public SortedMap<PeerId, Duration> wrongClocks() {
+        return clocks.wrongClocks(voters().votingNodes());
     }
 
     @Override

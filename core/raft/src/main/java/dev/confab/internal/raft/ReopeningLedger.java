@@ -11,9 +11,12 @@ import dev.confab.internal.text.MissingCode;
 import dev.confab.internal.text.Shortage;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -130,6 +133,16 @@ public final class ReopeningLedger implements Ledger {
     @Override
     public boolean isOpen() {
         return current().isPresent();
+    }
+
+    @Override
+    public Instant timeToStamp(Instant own) {
+        return current().map(ledger -> ledger.timeToStamp(own)).orElse(own);
+    }
+
+    @Override
+    public SortedMap<PeerId, Duration> wrongClocks() {
+        return current().map(Ledger::wrongClocks).orElse(Collections.emptySortedMap());
     }
 
     @Override

@@ -17,6 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +37,10 @@ final class VotersThree implements AutoCloseable {
     final InMemoryNetwork network = new InMemoryNetwork();
     final Map<PeerId, RaftLedger> ledgers = new ConcurrentHashMap<>();
     final Map<PeerId, RecordingListener> listeners = new ConcurrentHashMap<>();
+
+    /** How far a voter's clock is ahead. One that has no entry at its start behaves as a release before 0.8.0. */
+    final Map<PeerId, Duration> clockOffsets = new ConcurrentHashMap<>();
+
     private final Map<PeerId, Transport> transports = new ConcurrentHashMap<>();
     private final Path home;
     private final Duration electionTimeout;
@@ -52,6 +59,11 @@ final class VotersThree implements AutoCloseable {
     void start(PeerId name, AcknowledgedPositionStore positionStore, EngineDefect... leftOut) {
         Transport transport = network.start("test", name);
         RecordingListener listener = new RecordingListener();
+        Clock clock = ((InstantSource) () -> Instant.now().plus(clockOffsets.getOrDefault(name, Duration.ZERO)))
+                .withZone(ZoneOffset.UTC);
+        if (clockOffsets.containsKey(name)) {
+            VoterClocks.answer(transport, clock);
+        }
         transports.put(name, transport);
         listeners.put(name, listener);
         LedgerOptions options = LedgerFixtures.options(directory(name), electionTimeout, heartbeat);
@@ -63,7 +75,7 @@ final class VotersThree implements AutoCloseable {
                         options,
                         transport,
                         this::addressOf,
-                        Clock.systemUTC(),
+                        clock,
                         listener,
                         LedgerFixtures.threads(listener::onFailure),
                         stored -> positionStore,

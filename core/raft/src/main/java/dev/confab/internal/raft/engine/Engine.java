@@ -167,6 +167,11 @@ public final class Engine {
         return server.listen(members(voters));
     }
 
+    /** Call it before the start. */
+    public void observeRequests(RaftMessages.RequestObserver observer) {
+        messages.observe(observer);
+    }
+
     /** Begins to hear the others. */
     public void open() {
         messages.openWhile(() -> !threads.isStopped());

@@ -74,6 +74,7 @@ public final class RaftMessages extends EngineProtocol {
     private final HeartbeatCache requests = new HeartbeatCache(RaftSerializers.PROTOCOL);
     private final HeartbeatCache answers = new HeartbeatCache(RaftSerializers.PROTOCOL);
     private volatile @Nullable GuardChain guardChain;
+    private volatile RequestObserver observer = (kind, voter, address) -> {};
     private volatile BooleanSupplier isOpen = () -> false;
 
     // What only this node's own ledger asks of the engine.
@@ -81,6 +82,12 @@ public final class RaftMessages extends EngineProtocol {
     private volatile @Nullable Function<CloseSessionRequest, CompletableFuture<CloseSessionResponse>> onCloseSession;
     private volatile @Nullable Function<KeepAliveRequest, CompletableFuture<KeepAliveResponse>> onKeepAlive;
     private volatile @Nullable Function<CommandRequest, CompletableFuture<CommandResponse>> onCommand;
+
+    /** Called just before a request is sent. What it sends to that voter goes first. */
+    @FunctionalInterface
+    public interface RequestObserver {
+        void beforeRequest(RaftRequestType kind, PeerId voter, Address address);
+    }
 
     /** @param leftOut guards to do without: empty but in tests that look at the defect behind one */
     public RaftMessages(
@@ -102,6 +109,10 @@ public final class RaftMessages extends EngineProtocol {
     /** Puts the guards up, before the engine says its first word. */
     public void guard(GuardChain guarding) {
         guardChain = guarding;
+    }
+
+    void observe(RequestObserver observing) {
+        observer = observing;
     }
 
     /** Lets peers in. Before the engine has its configuration it fails on theirs ({@code InactiveRole:76}). */
@@ -142,8 +153,10 @@ public final class RaftMessages extends EngineProtocol {
                     TransportException.Kind.NOT_SENT, "the address of voter " + member.id() + " is not known yet"));
         }
         byte[] payload = TargetVoter.seal(target, requests.encode(request));
+        RaftRequestType kind = RaftRequestType.of(request);
+        observer.beforeRequest(kind, target.node(), address.get());
         return transport
-                .request(address.get(), RaftRequestType.of(request).subject(), payload, scale.apply(deadline))
+                .request(address.get(), kind.subject(), payload, scale.apply(deadline))
                 .thenApply(answers::decode);
     }
 

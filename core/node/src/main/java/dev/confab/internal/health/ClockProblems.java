@@ -1,0 +1,46 @@
+package dev.confab.internal.health;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.raft.Ledger;
+import dev.confab.internal.raft.VoterClocks;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What a leader reports of the voters' clocks, and of the log's time. */
+public final class ClockProblems {
+
+    private ClockProblems() {}
+
+    public static Stream<String> of(Ledger leader, Instant logTime, Instant own) {
+        return Stream.concat(
+                leader.wrongClocks().entrySet().stream().map(voter -> wrongClock(voter.getKey(), voter.getValue())),
+                logAhead(logTime, leader.timeToStamp(own)).stream());
+    }
+
+    private static String wrongClock(PeerId voter, Duration offset) {
+        return "the clock of voter " + voter + " is " + rounded(offset.abs())
+                + (offset.isNegative() ? " behind" : " ahead of")
+                + " the other voters' clocks; synchronize them, as with NTP";
+    }
+
+    private static Optional<String> logAhead(Instant logTime, Instant now) {
+        return logTime.isAfter(now.plus(VoterClocks.TOLERANCE))
+                ? Optional.of(
+                        "the log's time is ahead of the voters' clocks until " + logTime.truncatedTo(ChronoUnit.SECONDS)
+                                + ", because a clock is or was wrong. Until then no temporary value ends, and no change can be scheduled for an earlier time")
+                : Optional.empty();
+    }
+
+    /** Coarse, so that the text stays the same from one report to the next. */
+    private static String rounded(Duration offset) {
+        long minutes = offset.plusSeconds(30).toMinutes();
+        if (minutes < 120) {
+            return minutes + " min";
+        }
+        long hours = offset.plusMinutes(30).toHours();
+        return hours < 48 ? hours + " h" : offset.plusHours(12).toDays() + " days";
+    }
+}
