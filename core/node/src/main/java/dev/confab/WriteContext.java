@@ -145,7 +145,7 @@ record WriteContext(
             Warnings.attach(
                     dryRun.outcome().orElseThrow(),
                     command,
-                    new Warnings.Step(evaluation.before(), evaluation.result()),
+                    new Warnings.Step(evaluation.before(), evaluation.result(), permissions.now()),
                     mayRead);
         }
         return dryRun;

@@ -77,8 +77,8 @@ final class ScratchStore implements AutoCloseable {
                 System::nanoTime,
                 revision -> CompletableFuture.completedFuture(null));
         RecentView view = new RecentView(writer, replica, (epoch, now) -> OptionalLong.of(0), System::nanoTime);
-        this.writes =
-                new CheckedWrites(writer, replica, new NodeChecks(Keyring.EMPTY), view, threads, System::nanoTime);
+        this.writes = new CheckedWrites(
+                writer, replica, new NodeChecks(Keyring.EMPTY, Clock.systemUTC()), view, threads, System::nanoTime);
         replica.observe(History.inMemory(NAME, HistoryOptions.DEFAULT, State.EMPTY, threads.disk()));
         WatchHub.over(CandidateOverlay.over(NAME, replica), replica, threads.listeners(), System::nanoTime, 1)
                 .listen(NAMESPACE, Watch.namespace(), event -> {});

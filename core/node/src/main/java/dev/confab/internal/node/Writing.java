@@ -44,7 +44,7 @@ final class Writing {
         this.writer = new Writer(sender, replica, catchUp, threads, System::nanoTime, shown);
         writer.finishBy(new BackupNotices(context.route()));
         RecentView view = new RecentView(writer, replica, context.gossip().viewAge()::nanos, System::nanoTime);
-        NodeChecks checks = new NodeChecks(context.options().keyring());
+        NodeChecks checks = new NodeChecks(context.options().keyring(), context.clock());
         this.checked = new CheckedWrites(writer, replica, checks, view, threads, System::nanoTime);
         this.tokens = new TokenBarrier(replica, catchUp, threads, shown);
         this.listenerWaits = new ListenerWaits(context.options().node().name(), checked, reads);

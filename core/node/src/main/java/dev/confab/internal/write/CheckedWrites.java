@@ -197,7 +197,8 @@ public final class CheckedWrites {
             NodeChecks.Look look = checks.look(state, cause, command, encryption, looks);
             encryption.spend(nanoTime.getAsLong() - begunNanos);
             if (look.isPassed()) {
-                mayWarn = Warnings.mayApply(state, command);
+                mayWarn = Warnings.mayApply(state, command)
+                        || LogTime.warning(state, command, checks.now()).isPresent();
                 vitals.whenComplete(
                         send(NodeChecks.guarded(look.command(), conditions())),
                         (outcome, failure) -> answered(state, outcome, failure));
@@ -258,7 +259,7 @@ public final class CheckedWrites {
                                     .map(own -> own.undoneIn(state))
                                     .orElse(seen)
                             : seen;
-                    Warnings.attach(outcome, command, new Warnings.Step(before, state), by.mayRead());
+                    Warnings.attach(outcome, command, new Warnings.Step(before, state, checks.now()), by.mayRead());
                 }
             } finally {
                 told.complete(outcome);

@@ -26,9 +26,12 @@ import dev.confab.schema.Rule;
 import dev.confab.schema.Violation;
 import dev.confab.schema.Violations;
 import dev.confab.sealing.SealedException;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -45,8 +48,10 @@ public final class NodeChecks {
 
     private final RuleCache ruleCache = new RuleCache();
     private final Keyring keyring;
+    private final InstantSource clock;
 
-    public NodeChecks(Keyring keyring) {
+    public NodeChecks(Keyring keyring, InstantSource clock) {
+        this.clock = clock;
         this.keyring = keyring;
     }
 
@@ -78,8 +83,16 @@ public final class NodeChecks {
         return keyring;
     }
 
+    Instant now() {
+        return clock.instant();
+    }
+
     /** Looks at the command in that state, and encrypts its values under sealed prefixes. */
     Look look(State state, Cause cause, Command asked, Encryption encryption, int attempt) {
+        Optional<RuntimeException> tooEarly = LogTime.refusal(state, asked, now());
+        if (tooEarly.isPresent()) {
+            return Look.failed(tooEarly.get());
+        }
         int rules = state.settings().version();
         Command command;
         try {

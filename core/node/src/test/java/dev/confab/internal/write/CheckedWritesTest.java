@@ -30,6 +30,10 @@ import dev.confab.model.Outcome;
 import dev.confab.schema.Violation;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -55,7 +59,10 @@ final class CheckedWritesTest {
 
     private final NodeThreads threads = new NodeThreads(NODE);
     private final Replica replica = new Replica(NODE, State.EMPTY, ReplicaLimits.DEFAULT);
-    private final MemoryLedger ledger = new MemoryLedger(NODE, Clock.systemUTC(), threads.loop(), new Listening());
+    private volatile Duration ledgerAhead = Duration.ZERO;
+    private final InstantSource ledgerClock = () -> Instant.now().plus(ledgerAhead);
+    private final MemoryLedger ledger =
+            new MemoryLedger(NODE, ledgerClock.withZone(ZoneOffset.UTC), threads.loop(), new Listening());
     private final AtomicInteger sent = new AtomicInteger();
     private final CommandSender other = commandSender(2, (items, token, atMost) -> ledger.propose(items));
     private final CommandSender commandSender = commandSender(1, this::held);
@@ -69,7 +76,7 @@ final class CheckedWritesTest {
     private final CheckedWrites writes = new CheckedWrites(
             writer,
             replica,
-            new NodeChecks(Keyring.EMPTY),
+            new NodeChecks(Keyring.EMPTY, Clock.systemUTC()),
             new RecentView(writer, replica, (epoch, now) -> OptionalLong.of(0), System::nanoTime),
             threads,
             System::nanoTime);
@@ -126,6 +133,51 @@ final class CheckedWritesTest {
     void close() {
         gate.complete(null);
         threads.end(System.nanoTime() + LONG.toNanos());
+    }
+
+    @Test
+    void shouldRefuseOnlyTheSchedulesThatTheLogsTimeWouldFireEarly() {
+        moveLogTime(Duration.ofHours(8));
+
+        assertThatThrownBy(() -> scheduleIn(Duration.ofHours(1)).join())
+                .hasMessageContaining("would take effect at once");
+        assertThat(replica.state().namespace(SystemNamespaces.SCHEDULED).size()).isZero();
+        assertThat(scheduleIn(Duration.ofHours(9)).join()).isInstanceOf(Outcome.Committed.class);
+        assertThat(scheduleIn(Duration.ofSeconds(30)).join()).isInstanceOf(Outcome.Committed.class);
+    }
+
+    @Test
+    void shouldWarnOfATemporaryValueOnlyWhileTheLogsTimeIsAhead() {
+        assertThat(putFor("first", Duration.ofMinutes(5)).warnings()).isEmpty();
+
+        moveLogTime(Duration.ofHours(8));
+        Instant end = replica.state().time().plus(Duration.ofMinutes(5)).truncatedTo(ChronoUnit.SECONDS);
+
+        assertThat(putFor("second", Duration.ofMinutes(5)).warnings())
+                .singleElement()
+                .asString()
+                .contains("stays until " + end);
+        assertThat(putFor("plain", null).warnings()).isEmpty();
+    }
+
+    private void moveLogTime(Duration ahead) {
+        ledgerAhead = ahead;
+        putFor("jump", null);
+        ledgerAhead = Duration.ZERO;
+    }
+
+    private Outcome putFor(String key, Duration time) {
+        return writes.write(
+                        ALICE,
+                        new Command.Update(List.of(), List.of(new Operation.Put("app", key, "1", time)), false),
+                        LONG)
+                .join();
+    }
+
+    private CompletableFuture<Outcome> scheduleIn(Duration time) {
+        List<Operation> puts = List.of(new Operation.Put("app", "sale", "on", null));
+        return writes.write(
+                ALICE, new Command.Schedule(List.of(), puts, Instant.now().plus(time)), LONG);
     }
 
     @Test

@@ -95,7 +95,8 @@ final class TestWriters implements AutoCloseable {
             Writer writer = new Writer(
                     sender, replica, this, threads, this::now, revision -> CompletableFuture.completedFuture(null));
             RecentView view = new RecentView(writer, replica, (epoch, now) -> viewAgeNanos, this::now);
-            writes = new CheckedWrites(writer, replica, new NodeChecks(keyring), view, threads, this::now);
+            writes = new CheckedWrites(
+                    writer, replica, new NodeChecks(keyring, Clock.systemUTC()), view, threads, this::now);
         }
 
         private long now() {

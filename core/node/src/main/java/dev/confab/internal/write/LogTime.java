@@ -1,0 +1,60 @@
+package dev.confab.internal.write;
+
+import dev.confab.internal.raft.VoterClocks;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a write must know if a wrong clock has moved the log's time ahead. Voters decide by that time, so the node that writes compares it
+ * with its own clock.
+ */
+final class LogTime {
+
+    private LogTime() {}
+
+    /** Refuses a schedule that is due by the log's time, although its own time is still far. */
+    static Optional<RuntimeException> refusal(State state, Command command, Instant now) {
+        return command instanceof Command.Schedule schedule
+                        && isAhead(schedule.due(), now)
+                        && !schedule.due().isAfter(state.time())
+                ? Optional.of(new IllegalStateException(
+                        "a change for " + schedule.due() + " would take effect at once, since " + cause(state, now)
+                                + "; nothing was written. Write it when it is due, and see confab status"))
+                : Optional.empty();
+    }
+
+    static Optional<String> warning(State state, Command command, Instant now) {
+        boolean beginsLater =
+                command instanceof Command.Schedule schedule && schedule.due().isAfter(state.time());
+        if (beginsLater || !isAhead(state.time(), now)) {
+            return Optional.empty();
+        }
+        return Edits.operations(command).stream()
+                .flatMap(operation -> operation instanceof Operation.Put put
+                        ? Stream.ofNullable(put.expiresAfter())
+                        : Stream.<Duration>empty())
+                .min(Comparator.naturalOrder())
+                .map(time -> "the temporary value stays until "
+                        + seconds(state.time().plus(time)) + ", since " + cause(state, now)
+                        + "; put the previous value back yourself");
+    }
+
+    private static boolean isAhead(Instant time, Instant now) {
+        return time.isAfter(now.plus(VoterClocks.TOLERANCE));
+    }
+
+    private static String cause(State state, Instant now) {
+        return "the log's time is " + seconds(state.time()) + " already, while this node's clock shows " + seconds(now);
+    }
+
+    private static Instant seconds(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS);
+    }
+}
