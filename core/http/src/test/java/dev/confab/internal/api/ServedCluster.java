@@ -106,6 +106,7 @@ final class ServedCluster implements AutoCloseable {
                 GET namespaces/NS
                 GET entries/NS?masked=true&reveal=a
                 GET usage/NS?filter=a
+                GET hidden-keys/NS
                 GET tree?in=prod
                 GET comparisons?from=NS&to=prod/other
                 GET rights?namespace=NS&right=ADMIN
