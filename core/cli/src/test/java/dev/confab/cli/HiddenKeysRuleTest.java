@@ -127,7 +127,8 @@ final class HiddenKeysRuleTest {
         try (ConfigurableApplicationContext application = start(layers.get(0), random)) {
             for (int write = 0; write < WRITES; write++) {
                 Property property = any(PROPERTIES, random);
-                String layer = layers.get(Math.max(random.nextInt(3), random.nextInt(3)));
+                String layer = layers.get(
+                        random.nextInt(4) == 0 ? 0 : 1 + random.nextInt(2)); // else the highest soon has every key
                 String key = spellings.computeIfAbsent(List.of(layer, property), first -> any(property.keys(), random));
                 String value = "<" + write + ">";
 

@@ -35,7 +35,7 @@ public final class HidingSurvey {
     /** The answer that all those nodes gave. As a rule, the nodes of one application give the same. */
     public record Finding(List<HiddenKey> keys, Set<String> nodes) {}
 
-    /** @param outdated the nodes whose release does not know the question, sorted */
+    /** The answers, and the sorted names of the nodes whose release does not know the question. */
     public record Result(List<Finding> findings, List<String> outdated) {}
 
     /** Also answers other nodes. */

@@ -22,6 +22,7 @@ import io.smallrye.config.DefaultValuesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -253,13 +254,16 @@ final class Application implements BeanContainer {
     /** Only for stored keys. The node itself knows those that a higher layer has too. */
     @Override
     public Map<String, Hider> hiders(String namespace, Collection<String> keys) {
-        Map<String, Hider> all = hiders;
+        int layer = layers.namespaces().indexOf(namespace);
+        if (layer < 0) {
+            return Map.of();
+        }
         LayeredValues values = view.present();
-        return keys.stream()
-                .filter(key -> all.containsKey(key) && layers.namespaces().contains(namespace))
-                .filter(key -> all.get(key).kind().isOutsideConfab()
-                        || values.layerOf(key) == layers.namespaces().indexOf(namespace))
-                .collect(Collectors.toMap(key -> key, all::get, (one, same) -> one));
+        Map<String, Hider> found = new HashMap<>(hiders);
+        found.keySet().retainAll(Set.copyOf(keys));
+        found.entrySet()
+                .removeIf(key -> !key.getValue().kind().isOutsideConfab() && values.layerOf(key.getKey()) != layer);
+        return found;
     }
 
     @Override

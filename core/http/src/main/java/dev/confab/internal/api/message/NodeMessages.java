@@ -33,7 +33,7 @@ public interface NodeMessages {
             Optional<List<HiddenView>> hiddenKeys,
             List<String> hiddenKeysUnknown) {}
 
-    /** @param hiddenKeysUnknown the nodes whose release cannot say which keys they hide */
+    /** The hidden keys, and the nodes whose release cannot report any. */
     record HiddenKeysView(List<HiddenView> hiddenKeys, List<String> hiddenKeysUnknown) {}
 
     record StatusView(
