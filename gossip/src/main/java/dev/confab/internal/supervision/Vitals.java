@@ -49,6 +49,11 @@ public final class Vitals {
         return null;
     }
 
+    /** For a part that starts further threads. */
+    public Supervisor supervisor() {
+        return supervisor;
+    }
+
     /** The calling thread begins a task. */
     public void busy() {
         busySinceNanos = supervisor.now();

@@ -1,7 +1,9 @@
 package dev.confab.internal.http;
 
 import dev.confab.gossip.wire.Address;
+import dev.confab.internal.concurrent.DetachedThreads;
 import dev.confab.internal.concurrent.InFlight;
+import dev.confab.internal.gossip.transport.HandshakeQueue;
 import dev.confab.internal.gossip.transport.IoLoop;
 import dev.confab.internal.gossip.transport.ListeningChannel;
 import dev.confab.internal.gossip.transport.ShortLivedThread;
@@ -19,6 +21,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -27,7 +30,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** An HTTP/1.1 server with one thread of its own for all connections. A request that waits for its answer holds no thread. Thread-safe. */
+/** An HTTP/1.1 server with one thread of its own for all connections, and one for TLS handshakes. A request that waits for its answer holds no thread. Thread-safe. */
 public final class HttpListener {
 
     private static final int BACKLOG = 1_024;
@@ -36,6 +39,8 @@ public final class HttpListener {
     /** Linux grows this to megabytes, and reports progress only when a third is free: a slow reader would look stalled. */
     private static final int SEND_BUFFER_BYTES = 128 * 1024;
 
+    private final String name;
+    private final @Nullable Supplier<SSLEngine> tls;
     private final HttpConnections connections;
     private final EventLoopGroup group;
     private final ChannelGroup channels;
@@ -46,7 +51,12 @@ public final class HttpListener {
     /** Null until {@link #serve}; no connection is accepted before. */
     private volatile @Nullable HttpHandler handler;
 
+    /** Null until {@link #serve}, and without TLS. */
+    private volatile @Nullable HandshakeQueue handshakes;
+
     private HttpListener(String name, InetSocketAddress address, HttpLimits limits, @Nullable Supplier<SSLEngine> tls) {
+        this.name = name;
+        this.tls = tls;
         this.connections = new HttpConnections(limits);
         this.group = IoLoop.start(new DefaultThreadFactory(name + "-io", true), connections::warn);
         this.channels = new DefaultChannelGroup(group.next(), true);
@@ -63,7 +73,8 @@ public final class HttpListener {
                         channels.add(channel);
                         HttpHandler served = Objects.requireNonNull(handler);
                         if (tls != null) {
-                            channel.pipeline().addLast(new TlsDetector(tls, served));
+                            channel.pipeline()
+                                    .addLast(new TlsDetector(tls, Objects.requireNonNull(handshakes), served));
                         }
                         channel.pipeline()
                                 .addLast(HttpMessages.codec())
@@ -99,6 +110,14 @@ public final class HttpListener {
     /** Accepts clients from now on, and reports each {@code Error} to those vitals. */
     public void serve(HttpHandler handler, Vitals vitals) {
         connections.reportTo(vitals);
+        if (tls != null) {
+            HandshakeQueue queue = new HandshakeQueue(
+                    vitals.supervisor(),
+                    "the handshake thread of HTTP",
+                    DetachedThreads.factory(task -> new Thread(null, task, name + "-handshakes", 0, false)));
+            handshakes = queue;
+            queue.start();
+        }
         this.handler = handler;
         Channel server = bound.channel();
         server.eventLoop().execute(() -> server.config().setAutoRead(true));
@@ -123,6 +142,7 @@ public final class HttpListener {
     /** Closes the port and all connections, and waits for that. Idempotent. */
     public void close() {
         if (isClosed.compareAndSet(false, true)) {
+            Optional.ofNullable(handshakes).ifPresent(HandshakeQueue::close);
             group.execute(this::closeChannels);
             // After the port is closed: Netty logs a stack trace if it accepts during its shutdown.
             group.execute(() -> {

@@ -2,12 +2,12 @@ package dev.confab.internal.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.confab.internal.gossip.transport.HandshakeQueue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -18,9 +18,11 @@ final class TlsDetector extends ByteToMessageDecoder {
     private static final int HANDSHAKE = 22;
 
     private final Supplier<SSLEngine> engines;
+    private final HandshakeQueue handshakes;
     private final HttpHandler handler;
 
-    TlsDetector(Supplier<SSLEngine> engines, HttpHandler handler) {
+    TlsDetector(Supplier<SSLEngine> engines, HandshakeQueue handshakes, HttpHandler handler) {
+        this.handshakes = handshakes;
         this.engines = engines;
         this.handler = handler;
     }
@@ -29,7 +31,7 @@ final class TlsDetector extends ByteToMessageDecoder {
     @SuppressWarnings("FutureReturnValueIgnored") // the connection's deadline closes it
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (in.getByte(in.readerIndex()) == HANDSHAKE) {
-            context.pipeline().replace(this, "tls", new SslHandler(engines.get()));
+            context.pipeline().replace(this, "tls", handshakes.handler(context.channel(), engines.get()));
             return;
         }
         in.skipBytes(in.readableBytes());

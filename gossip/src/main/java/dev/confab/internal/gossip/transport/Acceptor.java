@@ -4,7 +4,6 @@ import dev.confab.gossip.wire.Address;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -49,9 +48,7 @@ final class Acceptor extends ChannelInitializer<Channel> {
             open.remove(channel);
             silent.remove(channel);
         });
-        connectionContext
-                .keyMaterial()
-                .ifPresent(own -> channel.pipeline().addLast(new SslHandler(own.serverEngine())));
+        connectionContext.addServerTls(channel);
         channel.pipeline()
                 .addLast(new FrameDecoder(), new FrameEncoder(), new ServerHandshake(connectionContext, hello -> {
                     silent.remove(channel);

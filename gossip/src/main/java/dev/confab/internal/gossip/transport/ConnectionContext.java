@@ -1,19 +1,24 @@
 package dev.confab.internal.gossip.transport;
 
+import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.tls.CertificateNames;
 import dev.confab.internal.gossip.transport.tls.KeyMaterial;
 import dev.confab.internal.gossip.transport.tls.NodeCertificates;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
 import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
 
 /**
  * What every connection of a node needs to know of its own side. Immutable.
  *
  * @param rejections where is counted what comes from strangers
  * @param certificates empty without TLS
+ * @param handshakes empty without TLS
  * @param loop the one thread on which all connections of the node live
  */
 record ConnectionContext(
@@ -24,6 +29,8 @@ record ConnectionContext(
         ConnectionFailures failures,
         ConnectedPeers connected,
         Optional<NodeCertificates> certificates,
+        Optional<HandshakeQueue> handshakes,
+        RaftPeers raftPeers,
         EventLoop loop,
         KeepAlive.Timer keepAliveTimer,
         Transfers transfers) {
@@ -52,6 +59,21 @@ record ConnectionContext(
     /** What a new connection is protected with; empty without TLS. */
     Optional<KeyMaterial> keyMaterial() {
         return certificates.map(NodeCertificates::current);
+    }
+
+    /** Adds TLS, if this node has it, to a connection that another node opened. */
+    void addServerTls(Channel channel) {
+        keyMaterial()
+                .ifPresent(own -> addTls(channel, own.serverEngine(), () -> raftPeers.priorityOfAccepted(channel)));
+    }
+
+    /** Adds TLS, if this node has it, to a connection to that address. */
+    void addClientTls(Channel channel, Address to) {
+        keyMaterial().ifPresent(own -> addTls(channel, own.clientEngine(to), () -> raftPeers.priorityOfDialled(to)));
+    }
+
+    private void addTls(Channel channel, SSLEngine engine, Supplier<HandshakeQueue.Priority> priority) {
+        channel.pipeline().addLast(handshakes.orElseThrow().handler(channel, engine, priority));
     }
 
     PeerId node() {

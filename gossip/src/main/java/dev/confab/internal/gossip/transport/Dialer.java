@@ -8,7 +8,6 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -106,6 +105,7 @@ final class Dialer {
     }
 
     private void connect(Address to, InetAddress ip, CompletableFuture<DialledConnection> dialledConnection) {
+        connectionContext.raftPeers().onDialling(to, ip);
         new Bootstrap()
                 .group(connectionContext.loop())
                 .channel(NioSocketChannel.class)
@@ -115,9 +115,7 @@ final class Dialer {
                     @Override
                     protected void initChannel(Channel channel) {
                         ChannelPipeline pipeline = channel.pipeline();
-                        connectionContext
-                                .keyMaterial()
-                                .ifPresent(own -> pipeline.addLast(new SslHandler(own.clientEngine(to))));
+                        connectionContext.addClientTls(channel, to);
                         pipeline.addLast(new FrameDecoder(), new FrameEncoder());
                         pipeline.addLast(new ClientHandshake(connectionContext, to, dialledConnection));
                     }

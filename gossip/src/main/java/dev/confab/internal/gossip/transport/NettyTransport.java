@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Transport} over TCP. One thread, {@code confab-<node>-io}, serves all connections of the node; a second one,
- * {@code confab-<node>-dns}, lives only while host names are looked up. Connections are one-way: a node sends on those it
+ * {@code confab-<node>-dns}, lives only while host names are looked up. With TLS, {@code confab-<node>-handshakes} computes the handshakes.
+ * Connections are one-way: a node sends on those it
  * dialled and gets replies there, so two nodes that talk to each other hold two, and more for {@link Traffic} that has its own. Thread-safe.
  *
  * <p>Futures complete on the transport thread: what depends on them and may block belongs on another executor. A payload
@@ -95,6 +96,8 @@ public final class NettyTransport implements Transport {
                 options.tls()
                         .map(TlsAccess.TLS.get()::files)
                         .map(files -> new NodeCertificates(options.node(), files, Clock.systemUTC())),
+                options.tls().map(any -> handshakeQueue(options)),
+                new RaftPeers(),
                 loop,
                 new KeepAlive.Timer(options.silenceMax()),
                 new Transfers(System::nanoTime));
@@ -105,6 +108,7 @@ public final class NettyTransport implements Transport {
                 .map(secret -> new DatagramPort(connectionContext, secret, bound))
                 .orElse(null);
         this.acceptor = new Acceptor(connectionContext, this::onHello);
+        connectionContext.handshakes().ifPresent(HandshakeQueue::start);
         server.config().setAutoRead(true);
         loop.execute(this::scheduleTicks);
         Throwable ended = new IllegalStateException("its event loop ended"); // only if IoLoop may not guard it
@@ -141,6 +145,12 @@ public final class NettyTransport implements Transport {
             loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).awaitUninterruptibly(CLOSE_MILLIS_MAX);
             throw e;
         }
+    }
+
+    private static HandshakeQueue handshakeQueue(TransportOptions options) {
+        String name = "confab-" + options.node() + "-handshakes";
+        return new HandshakeQueue(
+                options.vitals().supervisor(), "the handshake thread", task -> HostResolver.daemon(task, name));
     }
 
     private void scheduleTicks() {
@@ -218,8 +228,10 @@ public final class NettyTransport implements Transport {
 
     @Override
     public long delayNanos() {
-        return Math.max(
-                0, vitals.busyNanos() - connectionContext.keepAliveTimer().tickNanos());
+        long backlogNanos =
+                connectionContext.handshakes().map(HandshakeQueue::backlogNanos).orElse(0L);
+        long busyNanos = Math.max(vitals.busyNanos(), backlogNanos);
+        return Math.max(0, busyNanos - connectionContext.keepAliveTimer().tickNanos());
     }
 
     @Override
@@ -343,6 +355,7 @@ public final class NettyTransport implements Transport {
         // Any member can advertise a voter's host name, and would be dialled in its place from then on.
         if (origin instanceof InetSocketAddress ip && voters().believes(from)) {
             dialer.cameFrom(from.advertised(), ip.getAddress());
+            connectionContext.raftPeers().onAccepted(from.advertised(), ip.getAddress());
         }
         ReconnectingConnection known = shared(from.advertised());
         if (known != null) {
@@ -405,6 +418,7 @@ public final class NettyTransport implements Transport {
 
     private void retire(Address to, PeerConnections connection) {
         if (outbounds.remove(to, connection)) {
+            connectionContext.raftPeers().remove(to);
             onLoop(() -> connection.shared().retire("disconnected from " + to));
         }
     }
@@ -423,6 +437,7 @@ public final class NettyTransport implements Transport {
             onLoop(this::closeConnections);
             vitals.close();
             resolver.close();
+            connectionContext.handshakes().ifPresent(HandshakeQueue::close);
             connectionContext.certificates().ifPresent(NodeCertificates::close);
             // After the port is closed: Netty logs a stack trace if it accepts during its shutdown.
             onLoop(() -> loop.shutdownGracefully(0, CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS));

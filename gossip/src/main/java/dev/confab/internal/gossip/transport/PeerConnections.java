@@ -19,7 +19,6 @@ final class PeerConnections {
     private final ReconnectingConnection shared;
     private final Map<Traffic, ReconnectingConnection> dedicated = new ConcurrentHashMap<>();
     private volatile boolean isUsed = true;
-    private volatile boolean carriesRaft;
 
     PeerConnections(Address to, ConnectionContext context, Dialer dialer, Consumer<OutboundConnectionEvent> events) {
         this.to = to;
@@ -45,7 +44,7 @@ final class PeerConnections {
     /** Whether they were in use at or since the last call. Those of Raft always are, so that an election waits for no handshake. */
     boolean checkAndResetUsed() {
         boolean wasUsed = isUsed;
-        isUsed = carriesRaft || shared.isBusy();
+        isUsed = context.raftPeers().contains(to) || shared.isBusy();
         return wasUsed || isUsed;
     }
 
@@ -54,8 +53,7 @@ final class PeerConnections {
         Traffic traffic = context.options().trafficOf(message.subject);
         ReconnectingConnection own = dedicated.get(traffic);
         if (traffic.hasOwnConnection() && (own == null || own.state() == ConnectionState.DISCONNECTED)) {
-            carriesRaft = true;
-            shared.alwaysRedial();
+            context.raftPeers().add(to);
             var unused = message.written.thenRun(() -> open(traffic));
         }
         (own != null && own.state() == ConnectionState.CONNECTED ? own : shared).send(message);

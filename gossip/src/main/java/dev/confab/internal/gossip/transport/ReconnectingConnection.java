@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One connection to an address through its whole life: dialled on first use, dialled again when lost, given up when refused
- * or no longer wanted. {@link #send}, {@link #alwaysRedial}, {@link #state} and {@link #peer} are thread-safe, the rest is confined to the transport thread.
+ * or no longer wanted. {@link #send}, {@link #state} and {@link #peer} are thread-safe, the rest is confined to the transport thread.
  */
 final class ReconnectingConnection {
 
@@ -38,6 +38,7 @@ final class ReconnectingConnection {
     private final Consumer<OutboundConnectionEvent> events;
     private final EventLoop loop;
     private final Backoff backoff;
+    private final Backoff backoffAfterTimeout;
     private final PendingRequests pendingRequests;
     private final SendQueue outbox;
 
@@ -55,7 +56,6 @@ final class ReconnectingConnection {
     private int attempts;
     private @Nullable Throwable dialFailure;
     private Demand demand = Demand.NONE;
-    private volatile boolean alwaysRedials;
     private boolean isRetired;
 
     ReconnectingConnection(
@@ -72,6 +72,8 @@ final class ReconnectingConnection {
         this.events = events;
         this.loop = connectionContext.loop();
         this.backoff = new Backoff(options.backoffMin(), options.backoffMax(), options.random());
+        this.backoffAfterTimeout =
+                new Backoff(options.handshakeTimeout().dividedBy(2), options.handshakeTimeout(), options.random());
         this.pendingRequests =
                 new PendingRequests(to, loop, connectionContext.limits().openRequestsMax(), options::trafficOf);
         this.outbox = new SendQueue(to, loop, options, this::onMore);
@@ -80,11 +82,6 @@ final class ReconnectingConnection {
     /** Queues the message, or fails its future. */
     void send(PendingSend message) {
         outbox.offer(message);
-    }
-
-    /** Exempts this connection from {@link Transport#dialOnDemand}. */
-    void alwaysRedial() {
-        alwaysRedials = true;
     }
 
     ConnectionState state() {
@@ -199,6 +196,7 @@ final class ReconnectingConnection {
         dialling = null;
         dialFailure = null;
         refusal = null;
+        backoffAfterTimeout.reset();
         channel = dialledConnection.channel();
         peer = dialledConnection.peer();
         connectedAtNanos = System.nanoTime();
@@ -239,7 +237,7 @@ final class ReconnectingConnection {
                 notifyListeners(lastReason); // a seed that was down at first may be up by now, with a wrong certificate
             }
             become(ConnectionState.RECONNECTING, lastReason);
-            retryAfter(backoff.nextNanos());
+            retryAfter((isPeerOverloaded() ? backoffAfterTimeout : backoff).nextNanos());
             outbox.gather(pendingRequests);
             failWaiting(Kind.NOT_SENT, lastReason, dialFailure);
         }
@@ -247,8 +245,21 @@ final class ReconnectingConnection {
 
     /** Handshakes that time out for lack of processor time, and are repeated at once, would keep each other from ever finishing. */
     private boolean waitsForNextMessage() {
-        long timeoutNanos = connectionContext.options().handshakeTimeout().toNanos();
-        return peer == null && pendingRequests.isUnused() && System.nanoTime() - dialledAtNanos >= timeoutNanos;
+        return peer == null && pendingRequests.isUnused() && hasTimedOut();
+    }
+
+    /** The very first attempt may time out while this JVM loads its TLS. Raft never pauses long: its few handshakes go first anyway. */
+    private boolean isPeerOverloaded() {
+        return hasTimedOut() && attempts > 1 && !carriesRaft();
+    }
+
+    private boolean hasTimedOut() {
+        return System.nanoTime() - dialledAtNanos
+                >= connectionContext.options().handshakeTimeout().toNanos();
+    }
+
+    private boolean carriesRaft() {
+        return connectionContext.raftPeers().contains(to);
     }
 
     private void onRefused(TransportException failure) {
@@ -297,7 +308,7 @@ final class ReconnectingConnection {
 
     /** While disconnected, a message waits for the attempt that it starts. So the first probe after a partition is not lost. */
     private void onRetryDue() {
-        if (demand == Demand.UNMET || alwaysRedials || !dialer.isOnDemand(to)) {
+        if (demand == Demand.UNMET || carriesRaft() || !dialer.isOnDemand(to)) {
             dial();
         } else {
             retry = null;

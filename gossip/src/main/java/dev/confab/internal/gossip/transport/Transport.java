@@ -54,7 +54,7 @@ public interface Transport extends AutoCloseable {
         return false;
     }
 
-    /** For how long this transport's thread is behind its timer now, as when handshakes keep it busy. */
+    /** For how long this transport is late now: its thread is behind its timer, or handshakes keep waiting for their turn. */
     default long delayNanos() {
         return 0;
     }
