@@ -3,6 +3,7 @@ package dev.confab.internal.health;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.ConnectionState;
+import dev.confab.internal.gossip.transport.FailureText;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.write.Writer;
@@ -28,7 +29,8 @@ public final class LeaderReachability {
     private static final Log log = Log.of(LeaderReachability.class);
     private static final String PROBLEM =
             "this node cannot reach the leader, although other nodes do: its writes fail, and changes reach it late;"
-                    + " repair the network between them, or transfer the leadership to a voter that all nodes reach";
+                    + " repair the network between them, or transfer the leadership to a voter that all nodes reach; "
+                    + FailureText.USUAL_CAUSES;
 
     private final NodeContext context;
     private final BooleanSupplier isVoter;

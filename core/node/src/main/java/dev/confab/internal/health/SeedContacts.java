@@ -5,6 +5,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.membership.Seed;
 import dev.confab.internal.gossip.transport.ConnectionState;
+import dev.confab.internal.gossip.transport.FailureText;
 import dev.confab.internal.gossip.transport.OutboundConnectionEvent;
 import dev.confab.internal.local.NodeOptions;
 import java.time.Duration;
@@ -89,7 +90,7 @@ public final class SeedContacts {
         return never.isEmpty()
                 ? Optional.empty()
                 : Optional.of("seeds that never answered since this node was started: " + never
-                        + "; start them, or correct seeds(...)");
+                        + "; start them, or correct seeds(...); if they run, " + FailureText.USUAL_CAUSES);
     }
 
     /**

@@ -13,7 +13,12 @@ import javax.net.ssl.SSLException;
 /** Says in one line why a connection failed. */
 public final class FailureText {
 
-    static final String TLS_ON_BOTH_SIDES = "configure TLS on both sides or on neither";
+    /** For a connection that fails. A node cannot tell these causes apart, so it names them all. */
+    public static final String USUAL_CAUSES =
+            "the usual causes are a wrong address or advertise, a firewall or network policy, and a proxy or sidecar in between";
+
+    static final String TLS_ON_BOTH_SIDES =
+            "configure TLS on both sides or on neither, and exclude the port from any proxy or sidecar in between";
 
     private FailureText() {}
 

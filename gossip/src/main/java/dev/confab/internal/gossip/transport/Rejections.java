@@ -30,8 +30,12 @@ public final class Rejections {
                         + " secret(...), and each the address that others know it by"),
         REPLAYED_DATAGRAM("datagram", "it came before, or too late"),
         REFUSED_DATAGRAM("datagram", "this node does not accept its sender"),
-        MALFORMED_CONNECTION("connection", "if it is a node of this cluster, check its address and tls(...)"),
-        SILENT_CONNECTION("connection", "find out who opens connections and says nothing"),
+        MALFORMED_CONNECTION(
+                "connection",
+                "if it is a node of this cluster, check its address, tls(...), and any proxy or sidecar in between"),
+        SILENT_CONNECTION(
+                "connection",
+                "the usual causes are a port scan, an overloaded node, and a proxy or sidecar in between"),
         REFUSED_CONNECTION("connection", "it was told so"),
         EXCESS_CONNECTION("connection", "raise inboundConnectionsMax or find out who holds them"),
         FORBIDDEN_MESSAGE("message", "if that node is to vote, give it a voter's certificate or correct voters(...)");
