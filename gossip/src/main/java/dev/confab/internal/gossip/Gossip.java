@@ -44,6 +44,7 @@ public final class Gossip implements Steppable {
     private final LinkOpener linkOpener;
     private final IdleConnections idleConnections;
     private final GoneAddresses goneAddresses;
+    private final VoterProbes voterProbes;
     private volatile boolean isOpen;
 
     /** The last peer that reported another epoch. It may be of another cluster, which a datagram does not show and a connection does. */
@@ -68,7 +69,7 @@ public final class Gossip implements Steppable {
         this.listener = listener;
         this.startIncarnation = self.incarnation();
         this.entries = entries;
-        this.gossipMessenger = new GossipMessenger(transport, loop, this, nanoTime, listener);
+        this.gossipMessenger = new GossipMessenger(transport, loop, this, nanoTime, this::onRefused);
         this.formation = new FormationEndpoint(
                 formation, () -> entries.head().revision() > 0, gossipMessenger, listener::onFormation);
         this.membership = new MembershipEndpoint(self, options, entries, viewAge, gossipMessenger, random, listener);
@@ -77,7 +78,8 @@ public final class Gossip implements Steppable {
                 new BroadcastEndpoint(entries, transport, membership, voterFinder, gossipMessenger, random, listener);
         this.linkOpener = new LinkOpener(gossipMessenger, membership, broadcast, listener::leader, random);
         this.idleConnections = new IdleConnections(gossipMessenger, membership, voterFinder, linkOpener);
-        this.goneAddresses = new GoneAddresses(gossipMessenger, membership, viewAge, entries);
+        this.goneAddresses = new GoneAddresses(gossipMessenger, membership, viewAge, entries, listener);
+        this.voterProbes = new VoterProbes(gossipMessenger, membership, random);
     }
 
     /** Begins to hear what others say; the listener must be ready by now. Call it once. */
@@ -100,6 +102,7 @@ public final class Gossip implements Steppable {
             linkOpener.onTick();
             idleConnections.onTick();
             goneAddresses.onTick();
+            voterProbes.onTick();
         }
     }
 
@@ -262,6 +265,12 @@ public final class Gossip implements Steppable {
             gossipMessenger.run(() -> stepAside(hello));
         }
         return membership.refuse(hello, this::isConnected);
+    }
+
+    private void onRefused(Address by, String reason) {
+        if (!goneAddresses.forget(by)) {
+            listener.onRefused(by, reason);
+        }
     }
 
     /** A voter closes its idle connection to a follower, but the follower keeps its own. */

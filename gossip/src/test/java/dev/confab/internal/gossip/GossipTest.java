@@ -24,10 +24,13 @@ import dev.confab.internal.gossip.membership.MembershipVariants;
 import dev.confab.internal.gossip.membership.ProbePayload;
 import dev.confab.internal.gossip.membership.Update;
 import dev.confab.internal.gossip.transport.ConnectedPeers;
+import dev.confab.internal.gossip.transport.ConnectionFailures;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.MessageHandler;
 import dev.confab.internal.gossip.transport.PeerIdentity;
+import dev.confab.internal.gossip.transport.TestFailures;
 import dev.confab.internal.gossip.transport.Transport;
+import dev.confab.internal.gossip.transport.TransportException;
 import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.gossip.wire.SupportedRules;
 import java.lang.reflect.InvocationHandler;
@@ -52,6 +55,8 @@ final class GossipTest {
     private static final Founder FOUNDER = new Founder(SELF.id(), SELF.address(), 1);
     private static final Head AHEAD = new Head(new Epoch(1, 7), 5, Chain.EMPTY);
 
+    private static final Member POD = new Member(PeerId.of("pod"), new Address("127.0.0.1", 3), 1);
+
     private static final long TICK_NANOS = 50_000_000L;
     private static final Duration RETENTION = Duration.ofMinutes(10);
 
@@ -59,6 +64,12 @@ final class GossipTest {
     private final List<PeerId> heard = new ArrayList<>();
     private final List<String> sent = new ArrayList<>();
     private final List<Address> disconnected = new ArrayList<>();
+    private final List<Address> refusedBy = new ArrayList<>();
+    private final List<Address> seeds = new ArrayList<>();
+    private final List<PeerId> voters = new ArrayList<>();
+    private Head head = Head.EMPTY;
+    private Optional<ConnectionFailures> failures = Optional.empty();
+    private boolean isPodRefusing;
     private boolean hasDatagrams;
     private long lastPull;
     private long now = 1;
@@ -180,6 +191,99 @@ final class GossipTest {
         assertThat(sent).contains(datagram);
     }
 
+    @Test
+    void shouldForgetTheAddressOfADeadMemberAtWhichAStrangerRefuses() {
+        loseAddressOfPod(true);
+
+        assertThat(refusedBy).isEmpty();
+        assertThat(disconnected).containsExactly(POD.address());
+        assertThat(gossip.members().get(POD.id()).member().state()).isEqualTo(MemberState.DEAD);
+    }
+
+    /** A stranger with another authority gets no further than TLS, and so refuses nothing. */
+    @Test
+    void shouldForgetTheAddressOfADeadMemberAtWhichAHandshakeFails() {
+        losePod();
+        gossip.confirmed(head, now);
+
+        failures = Optional.of(TestFailures.rejected(POD.address()));
+        gossip.onTick();
+        sent.clear();
+        live(Duration.ofMinutes(1));
+
+        assertThat(disconnected).containsExactly(POD.address());
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void shouldProbeAForgottenAddressAgainAfterAMemberHasHadIt() {
+        loseAddressOfPod(true);
+        isPodRefusing = false;
+
+        hearOf(new Member(POD.id(), POD.address(), 2));
+        live(Duration.ofMinutes(2));
+        assertThat(gossip.members().get(POD.id()).member().state()).isEqualTo(MemberState.DEAD);
+        sent.clear();
+        live(Duration.ofMinutes(1));
+
+        assertThat(sent).contains("gossip.membership to " + POD.address());
+    }
+
+    @Test
+    void shouldKeepReportingARefusalAtTheAddressOfASeed() {
+        seeds.add(POD.address());
+        loseAddressOfPod(true);
+
+        assertThat(refusedBy).hasSizeGreaterThan(1);
+    }
+
+    @Test
+    void shouldKeepReportingARefusalAtTheAddressOfAVoter() {
+        voters.add(POD.id());
+        loseAddressOfPod(true);
+
+        assertThat(refusedBy).hasSizeGreaterThan(1);
+    }
+
+    /** Two clusters of one name must keep meeting. */
+    @Test
+    void shouldKeepReportingARefusalAtAnAddressThatTheDiscoveryLists() {
+        gossip.discovered(List.of(POD.address()));
+        loseAddressOfPod(true);
+
+        assertThat(refusedBy).hasSizeGreaterThan(1);
+    }
+
+    /** This node may be the one that all others refuse. */
+    @Test
+    void shouldKeepReportingARefusalIfNoLeaderHasConfirmedTheViewSinceTheDeath() {
+        loseAddressOfPod(false);
+
+        assertThat(refusedBy).hasSizeGreaterThan(1);
+    }
+
+    private void losePod() {
+        head = AHEAD;
+        gossip.open();
+        hearOf(POD);
+        gossip.confirmed(head, now);
+        live(Duration.ofSeconds(1));
+        hearOf(new Member(POD.id(), POD.address(), POD.incarnation(), MemberState.DEAD, POD.nodeMetadata()));
+        live(Duration.ofSeconds(1));
+    }
+
+    /** The pod dies, and for a minute a stranger refuses this node at its address. */
+    private void loseAddressOfPod(boolean hasLeader) {
+        losePod();
+        isPodRefusing = true;
+        for (int second = 0; second < 60; second++) {
+            if (hasLeader) {
+                gossip.confirmed(head, now);
+            }
+            live(Duration.ofSeconds(1));
+        }
+    }
+
     /** That node answers no probe; others say that it lives. */
     private void liveBeside(Hello peer, int seconds) {
         for (int i = 0; i < seconds; i++) {
@@ -187,6 +291,10 @@ final class GossipTest {
             hear(new MembershipMessage.Updates(List.of(new Update(alive, null, 0))));
             live(Duration.ofSeconds(1));
         }
+    }
+
+    private void hearOf(Member member) {
+        hear(new MembershipMessage.Updates(List.of(new Update(member, null, 0))));
     }
 
     private void hear(MembershipMessage message) {
@@ -226,13 +334,18 @@ final class GossipTest {
                 disconnected.add((Address) arguments[0]);
             }
             return switch (name) {
-                case "send" -> CompletableFuture.completedFuture(null);
+                case "send" ->
+                    isPodRefusing && arguments[0].equals(POD.address())
+                            ? CompletableFuture.failedFuture(
+                                    new TransportException(TransportException.Kind.REFUSED, "another cluster"))
+                            : CompletableFuture.completedFuture(null);
                 case "delayNanos" -> 0L;
                 case "sendDatagram" -> hasDatagrams;
                 case "voters" -> VoterNames.UNSET;
                 case "connected" -> new ConnectedPeers(VoterNames.UNSET);
                 case "certificate" -> "";
                 case "peerAt" -> Optional.empty();
+                case "failures" -> failures;
                 default -> null;
             };
         });
@@ -242,18 +355,22 @@ final class GossipTest {
         return proxy(GossipListener.class, (name, arguments) -> {
             if (name.equals("onHeard")) {
                 heard.add(((Hello) arguments[0]).node());
+            } else if (name.equals("onRefused")) {
+                refusedBy.add((Address) arguments[0]);
             }
             return switch (name) {
                 case "isVoter" -> false;
+                case "isSeed" -> seeds.contains(arguments[0]);
+                case "voters" -> voters;
                 case "leader" -> Optional.empty();
                 default -> null;
             };
         });
     }
 
-    private static EntryLog log() {
+    private EntryLog log() {
         return proxy(EntryLog.class, (name, arguments) -> switch (name) {
-            case "head" -> Head.EMPTY;
+            case "head" -> head;
             case "after" -> Optional.empty();
             case "isRival" -> false;
             default -> null;

@@ -13,12 +13,14 @@ import dev.confab.internal.health.ConnectionMonitor;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.PeerRejections;
 import dev.confab.internal.local.Readiness;
+import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.ReleasedText;
 import dev.confab.internal.voters.PeerProgress;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.internal.watch.ListenerRegistry;
 import dev.confab.runtime.PeerEvent;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -53,6 +55,17 @@ record GossipEvents(
     @Override
     public boolean isVoter() {
         return voterLifecycle.get().isVoting();
+    }
+
+    @Override
+    public boolean isSeed(Address address) {
+        return options.seeds().stream().anyMatch(seed -> seed.address().equals(address));
+    }
+
+    @Override
+    public List<PeerId> voters() {
+        Ledger own = voterLifecycle.get().ledger();
+        return own == null ? List.of() : own.voters().votingNodes();
     }
 
     @Override

@@ -16,13 +16,34 @@ import java.util.TreeMap;
  * @param voters the voters that the node knows of, each with its address or an empty text
  * @param silentVoters from the leader: the voters whose ledgers do not answer it
  */
-record HealthAnswer(NodeReport report, Map<String, String> voters, List<String> silentVoters) {
+record HealthAnswer(NodeReport report, Map<String, String> voters, List<String> silentVoters, Links links) {
 
     static final int REJECTIONS_MAX = 5;
     static final int PROBLEM_CHARS_MAX = 1_000;
     static final int TEXT_CHARS_MAX = 300;
 
     private static final int TEXT_BYTES_MAX = 4 * PROBLEM_CHARS_MAX;
+
+    /**
+     * What a node knows about its connections, for {@link MissingLinks}.
+     *
+     * @param unreached the peers that it holds for alive, and keeps dialling in vain
+     */
+    record Links(long uptimeSeconds, List<String> unreached) {
+
+        /** Releases before 0.8.0 do not say. */
+        static final Links UNKNOWN = new Links(0, List.of());
+
+        static final int UNREACHED_MAX = 64;
+    }
+
+    HealthAnswer(NodeReport report, Map<String, String> voters, List<String> silentVoters) {
+        this(report, voters, silentVoters, Links.UNKNOWN);
+    }
+
+    HealthAnswer with(Links known) {
+        return new HealthAnswer(report, voters, silentVoters, known);
+    }
 
     byte[] encode() {
         WireWriter writer = WireWriter.create()
@@ -34,6 +55,7 @@ record HealthAnswer(NodeReport report, Map<String, String> voters, List<String> 
         writer.writeCount(voters.size());
         voters.forEach((node, address) -> writer.writeString(node).writeString(address));
         writer.writeList(silentVoters, WireWriter::writeString);
+        writer.writeLong(links.uptimeSeconds()).writeList(links.unreached(), WireWriter::writeString);
         return writer.toBytes();
     }
 
@@ -48,7 +70,10 @@ record HealthAnswer(NodeReport report, Map<String, String> voters, List<String> 
         }
         List<String> silent =
                 reader.remaining() > 0 ? reader.readList(Voters.SEATS_MAX, () -> text(reader)) : List.of();
-        return new HealthAnswer(new NodeReport(node, problem, rejections, count), voters, silent);
+        Links links = reader.remaining() > 0
+                ? new Links(reader.readLong(), reader.readList(Links.UNREACHED_MAX, () -> text(reader)))
+                : Links.UNKNOWN;
+        return new HealthAnswer(new NodeReport(node, problem, rejections, count), voters, silent, links);
     }
 
     private static void write(WireWriter writer, Rejection rejection) {

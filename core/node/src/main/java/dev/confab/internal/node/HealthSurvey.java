@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.transport.ConnectionFailures;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterSurvey;
 import dev.confab.runtime.ClusterReport;
@@ -17,11 +18,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Asks every application what is wrong with it, and who votes. Confined to the node loop. */
+/** Asks every application what is wrong with it, whom it cannot reach, and who votes. Confined to the node loop. */
 final class HealthSurvey {
 
     private static final String SUBJECT = "node.health";
@@ -33,6 +35,7 @@ final class HealthSurvey {
     private final Survey survey;
     private final RejectingNodes rejectingNodes;
     private final Executor loop;
+    private final long startNanos = System.nanoTime();
 
     /** Also answers other nodes, with what {@code own} returns. */
     HealthSurvey(NodeContext context, Survey survey, RejectingNodes rejectingNodes, Supplier<HealthAnswer> own) {
@@ -43,7 +46,23 @@ final class HealthSurvey {
         survey.answer(
                 SUBJECT,
                 question -> CompletableFuture.supplyAsync(
-                        () -> own.get().encode(), context.threads().checks()));
+                        () -> own.get().with(links()).encode(),
+                        context.threads().checks()));
+    }
+
+    /** Thread-safe. */
+    private HealthAnswer.Links links() {
+        Set<Address> addresses = context.transport()
+                .failures()
+                .map(ConnectionFailures::unreached)
+                .orElse(Set.of());
+        List<String> unreached = context.gossip().peers().stream()
+                .filter(peer -> addresses.contains(peer.address()))
+                .map(peer -> peer.id().name())
+                .sorted()
+                .limit(HealthAnswer.Links.UNREACHED_MAX)
+                .toList();
+        return new HealthAnswer.Links(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos), unreached);
     }
 
     /** Asks each node once, and passes on the reports as they arrive. */
@@ -127,7 +146,7 @@ final class HealthSurvey {
                     : voters;
             Predicate<String> answering = node -> hasAnswered(node)
                     && answers.values().stream().noneMatch(a -> a.silentVoters().contains(node));
-            return new ClusterReport(
+            ClusterReport report = new ClusterReport(
                     known.stream()
                             .distinct()
                             .sorted()
@@ -136,6 +155,7 @@ final class HealthSurvey {
                     answers.values().stream().map(HealthAnswer::report).toList(),
                     silent().stream().map(HealthSurvey::name).sorted().toList(),
                     outdated.stream().sorted().toList());
+            return MissingLinks.among(answers).attachTo(report);
         }
 
         private Optional<String> address(String voter) {

@@ -20,7 +20,8 @@ final class HealthAnswerTest {
         HealthAnswer answer = new HealthAnswer(
                 new NodeReport("a", Optional.of("the disk is full"), List.of(rejection), 1),
                 Map.of("a", "10.0.0.1:7600", "b", ""),
-                List.of("b"));
+                List.of("b"),
+                new HealthAnswer.Links(90, List.of("c", "d")));
 
         assertThat(HealthAnswer.decode("a", answer.encode())).isEqualTo(answer);
     }
@@ -46,12 +47,16 @@ final class HealthAnswerTest {
     }
 
     @Test
-    void shouldReadAnAnswerThatEndsBeforeTheSilentVoters() {
+    void shouldReadTheShorterAnswersOfOlderReleases() {
         HealthAnswer answer =
                 new HealthAnswer(new NodeReport("a", Optional.empty(), List.of(), 0), Map.of("a", ""), List.of());
         byte[] bytes = answer.encode();
 
-        assertThat(HealthAnswer.decode("a", Arrays.copyOf(bytes, bytes.length - 1)))
+        int beforeLinks = bytes.length - Long.BYTES - 1;
+        int beforeSilentVoters = beforeLinks - 1;
+
+        assertThat(HealthAnswer.decode("a", Arrays.copyOf(bytes, beforeLinks))).isEqualTo(answer);
+        assertThat(HealthAnswer.decode("a", Arrays.copyOf(bytes, beforeSilentVoters)))
                 .isEqualTo(answer);
     }
 

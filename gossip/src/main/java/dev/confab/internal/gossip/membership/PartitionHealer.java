@@ -13,12 +13,13 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Looks for nodes that this one does not hear of any more, or never did: seeds, addresses that were discovered, members that
  * are held for dead. One at a time, rarely, for they are dead as a rule; but a fleet that was cut in two grows together by
  * itself, however long that was ago, for one answer is enough (see {@link AntiEntropy}). A node that knows nobody asks its
- * seeds once per probe interval. Confined to the node loop.
+ * seeds once per probe interval. An address that has gone to a stranger can be {@linkplain #forget forgotten}. Confined to the node loop.
  */
 final class PartitionHealer {
 
@@ -38,6 +39,10 @@ final class PartitionHealer {
     private final Set<Address> discovered = new LinkedHashSet<>();
     private final Map<Long, Asked> asked = new LinkedHashMap<>();
     private final Map<Address, PeerId> answered = new HashMap<>();
+
+    /** Each address with the members that were dead there. One that dies there later is probed again. */
+    private final Map<Address, List<Member>> forgotten = new HashMap<>();
+
     private long lastNanos = -1;
 
     private record Asked(Address address, long nanos) {}
@@ -61,6 +66,39 @@ final class PartitionHealer {
         answered.keySet().removeIf(address -> !seeds.contains(address) && !discovered.contains(address));
     }
 
+    /**
+     * Stops probing the address of a seed or a dead member, until a living member has it again. The dead member stays in the table.
+     *
+     * @return whether the address is forgotten; never one that the discovery lists or a living member has
+     */
+    boolean forget(Address address) {
+        boolean isForgotten = !discovered.contains(address) && vacant().contains(address);
+        if (isForgotten) {
+            forgotten.put(
+                    address,
+                    memberStates.table().dead().stream()
+                            .filter(member -> member.address().equals(address))
+                            .toList());
+        }
+        return isForgotten;
+    }
+
+    /** The addresses of seeds and dead members that no living member has. */
+    private Set<Address> vacant() {
+        Set<Address> vacant = new HashSet<>(seeds);
+        memberStates.table().dead().forEach(member -> vacant.add(member.address()));
+        vacant.removeAll(addressesOfLiving());
+        return vacant;
+    }
+
+    private Set<Address> addressesOfLiving() {
+        return memberStates.table().rows().values().stream()
+                .map(MemberView::member)
+                .filter(member -> !member.state().isGone())
+                .map(Member::address)
+                .collect(Collectors.toSet());
+    }
+
     /** When it looks next, in lived time. */
     long dueNanos() {
         long pauseNanos = isAlone() ? MembershipOptions.PROBE_INTERVAL_NANOS : MembershipOptions.REUNION_INTERVAL_NANOS;
@@ -76,6 +114,9 @@ final class PartitionHealer {
             return;
         }
         lastNanos = at.livedNanos();
+        if (!forgotten.isEmpty()) {
+            forgotten.keySet().retainAll(vacant());
+        }
         if (isAlone()) {
             askUnheard(at.nowNanos());
             askOneOf(List.of(), at.nowNanos());
@@ -108,7 +149,10 @@ final class PartitionHealer {
     }
 
     private void askOneOf(List<Address> unheard, long nowNanos) {
-        List<Member> dead = memberStates.table().dead();
+        List<Member> dead = memberStates.table().dead().stream()
+                .filter(member ->
+                        !forgotten.getOrDefault(member.address(), List.of()).contains(member))
+                .toList();
         int choices = unheard.size() + dead.size();
         int choice = choices == 0 ? 0 : random.nextInt(choices);
         if (choice < unheard.size()) {
@@ -119,7 +163,8 @@ final class PartitionHealer {
         }
     }
 
-    private void ask(Address address, long nowNanos) {
+    /** Probes that address by a connection. The answer confirms the view, see {@link #askedNanos}. */
+    void ask(Address address, long nowNanos) {
         long number = random.nextLong();
         asked.put(number, new Asked(address, nowNanos));
         piggybackBatch.probe(address, number);
@@ -131,13 +176,11 @@ final class PartitionHealer {
 
     /** Where no living member is known to be. */
     private List<Address> unheard() {
-        Set<Address> heard = new HashSet<>();
-        memberStates.table().rows().values().stream()
-                .map(MemberView::member)
-                .filter(member -> !member.state().isGone())
-                .forEach(member -> heard.add(member.address()));
-        List<Address> unheard = new ArrayList<>(seeds);
-        discovered.stream().filter(address -> !seeds.contains(address)).forEach(unheard::add);
+        Set<Address> heard = addressesOfLiving();
+        Set<Address> sought = new LinkedHashSet<>(seeds);
+        sought.removeAll(forgotten.keySet());
+        sought.addAll(discovered);
+        List<Address> unheard = new ArrayList<>(sought);
         unheard.removeIf(address -> heard.contains(address) || isAnswered(address));
         return unheard;
     }

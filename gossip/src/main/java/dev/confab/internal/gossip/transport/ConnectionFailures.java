@@ -4,15 +4,19 @@ import dev.confab.gossip.wire.Address;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the failures between this node and others that point to a wrong setup, for as long as they repeat. A node that is merely down
- * is not among them. Thread-safe.
+ * is only among the {@link #unreached}. Thread-safe.
  */
 public final class ConnectionFailures {
 
@@ -31,16 +35,21 @@ public final class ConnectionFailures {
     /** As {@link #REPEAT_MAX} for datagrams, which a node stops sending for a minute if none is answered. */
     static final Duration DATAGRAM_REPEAT_MAX = Duration.ofMinutes(2);
 
+    /** How long dials must fail before a link is missing: longer than it takes to notice a death. */
+    public static final Duration LINK_PATIENCE = Duration.ofSeconds(20);
+
     static final int REMEMBERED_MAX = 64;
     static final int NAMED_MAX = 3;
 
     private final Address advertised;
     private final LongSupplier nanoTime;
-    private final Recent handshakes = new Recent(OWN_PATIENCE, REPEAT_MAX);
-    private final Recent refusedPeers = new Recent(PEER_PATIENCE, REPEAT_MAX);
-    private final Recent unreachablePeers = new Recent(PEER_PATIENCE, REPEAT_MAX);
-    private final Recent wrongSecrets = new Recent(Duration.ZERO, DATAGRAM_REPEAT_MAX);
-    private final Recent forbiddenMessages = new Recent(Duration.ZERO, REPEAT_MAX);
+    private final Recent<Address> handshakes = new Recent<>(OWN_PATIENCE, REPEAT_MAX);
+    private final Recent<String> refusedPeers = new Recent<>(PEER_PATIENCE, REPEAT_MAX);
+    private final Recent<Address> unreachablePeers = new Recent<>(PEER_PATIENCE, REPEAT_MAX);
+    private final Recent<Address> wrongSecrets = new Recent<>(Duration.ZERO, DATAGRAM_REPEAT_MAX);
+    private final Recent<String> forbiddenMessages = new Recent<>(Duration.ZERO, REPEAT_MAX);
+    private final Recent<Address> failedDials = new Recent<>(LINK_PATIENCE, REPEAT_MAX);
+    private final Set<Address> rejecting = new HashSet<>();
     private final Map<Address, Integer> inboundByPeer = new HashMap<>();
     private boolean hadInbound;
     private @Nullable Address firstReached;
@@ -58,7 +67,7 @@ public final class ConnectionFailures {
                 && firstReached != null
                 && nanoTime.getAsLong() - firstReachedNanos >= CONNECT_BACK_MAX.toNanos()) {
             texts.add("this node reached " + firstReached + ", but no node can connect back to it at " + advertised
-                    + "; set advertise to an address that the others reach, and open that port in the firewall");
+                    + "; " + FailureText.USUAL_CAUSES);
         }
         return texts;
     }
@@ -72,6 +81,18 @@ public final class ConnectionFailures {
         return texts;
     }
 
+    /** The addresses that this node has dialled in vain for {@link #LINK_PATIENCE}, without those that {@link #ofPeers} names. */
+    public synchronized Set<Address> unreached() {
+        return failedDials.peers();
+    }
+
+    /** Returns the addresses at which a handshake has failed or was refused since the last call. */
+    public synchronized List<Address> takeRejecting() {
+        List<Address> taken = List.copyOf(rejecting);
+        rejecting.clear();
+        return taken;
+    }
+
     /** Whether a node that advertises that address has a connection open to this one. */
     public synchronized boolean hasInbound(Address peer) {
         return inboundByPeer.containsKey(peer);
@@ -80,6 +101,8 @@ public final class ConnectionFailures {
     synchronized void onDialled(Address to) {
         handshakes.remove(to);
         unreachablePeers.remove(to);
+        failedDials.remove(to);
+        rejecting.remove(to);
         if (firstReached == null) {
             firstReached = to;
             firstReachedNanos = nanoTime.getAsLong();
@@ -89,7 +112,15 @@ public final class ConnectionFailures {
     /** The peer took the connection, and the handshake failed. */
     synchronized void onHandshakeFailed(Address to, String reason) {
         handshakes.add(to, reason);
+        onRejected(to);
         onDialFailed(to, reason);
+    }
+
+    /** Somebody answered at that address, and one side did not accept the other. */
+    synchronized void onRejected(Address to) {
+        if (rejecting.size() < REMEMBERED_MAX) {
+            rejecting.add(to);
+        }
     }
 
     synchronized void onUnreachable(Address to, String reason) {
@@ -105,7 +136,9 @@ public final class ConnectionFailures {
             unreachablePeers.add(
                     to,
                     "the node that advertises " + to + " is connected to this one, which cannot connect back (" + reason
-                            + "); check advertise and the firewall of that node");
+                            + "); " + FailureText.USUAL_CAUSES);
+        } else {
+            failedDials.add(to, reason);
         }
     }
 
@@ -143,9 +176,9 @@ public final class ConnectionFailures {
     private record Failure(String text, long firstNanos, long lastNanos) {}
 
     /** Failures of one kind, by peer. */
-    private final class Recent {
+    private final class Recent<P> {
 
-        private final Map<Object, Failure> failures = new LinkedHashMap<>();
+        private final Map<P, Failure> failures = new LinkedHashMap<>();
         private final Duration patience;
         private final Duration repeatMax;
 
@@ -154,7 +187,7 @@ public final class ConnectionFailures {
             this.repeatMax = repeatMax;
         }
 
-        void add(Object peer, String text) {
+        void add(P peer, String text) {
             forgetOld();
             long now = nanoTime.getAsLong();
             Failure before = failures.get(peer);
@@ -163,17 +196,26 @@ public final class ConnectionFailures {
             }
         }
 
-        void remove(Object peer) {
+        void remove(P peer) {
             failures.remove(peer);
         }
 
         List<String> texts() {
-            forgetOld();
-            return failures.values().stream()
-                    .filter(failure -> failure.lastNanos() - failure.firstNanos() >= patience.toNanos())
+            return lasting()
                     .limit(NAMED_MAX)
-                    .map(Failure::text)
+                    .map(entry -> entry.getValue().text())
                     .toList();
+        }
+
+        Set<P> peers() {
+            return lasting().map(Map.Entry::getKey).collect(Collectors.toSet());
+        }
+
+        private Stream<Map.Entry<P, Failure>> lasting() {
+            forgetOld();
+            return failures.entrySet().stream()
+                    .filter(entry ->
+                            entry.getValue().lastNanos() - entry.getValue().firstNanos() >= patience.toNanos());
         }
 
         private void forgetOld() {

@@ -62,7 +62,11 @@ final class ConnectionFailuresTest {
 
         failures.onInboundOpened(PEER);
         repeat(ConnectionFailures.PEER_PATIENCE, fail);
-        assertThat(failures.ofPeers()).hasSize(2).first().asString().contains("cannot connect back (timed out)");
+        assertThat(failures.ofPeers())
+                .hasSize(2)
+                .first()
+                .asString()
+                .contains("cannot connect back (timed out)", "firewall", "proxy or sidecar");
 
         failures.onInboundClosed(PEER);
         assertThat(failures.ofPeers()).isEmpty();
@@ -80,6 +84,35 @@ final class ConnectionFailuresTest {
             failures.onHandshakeFailed(new Address("10.0.1." + i, 7600), "twice");
         }
         assertThat(failures.ofThisNode()).hasSize(ConnectionFailures.NAMED_MAX);
+    }
+
+    @Test
+    void shouldCountAPeerAsUnreachedOnlyWhileDialsKeepFailing() {
+        Runnable fail = () -> failures.onUnreachable(PEER, "timed out");
+        repeat(ConnectionFailures.LINK_PATIENCE.minusSeconds(1), fail);
+        assertThat(failures.unreached()).isEmpty();
+
+        fail.run();
+        assertThat(failures.unreached()).containsExactly(PEER);
+        failures.onDialled(PEER);
+        assertThat(failures.unreached()).isEmpty();
+
+        repeat(ConnectionFailures.LINK_PATIENCE, fail);
+        now += ConnectionFailures.REPEAT_MAX.toNanos();
+        assertThat(failures.unreached()).isEmpty();
+    }
+
+    @Test
+    void shouldHandOutARejectingAddressOnceAndNoneThatIsMerelyDown() {
+        failures.onUnreachable(new Address("10.0.0.3", 7600), "nobody listens there");
+        failures.onHandshakeFailed(PEER, "another authority");
+        assertThat(failures.takeRejecting()).containsExactly(PEER);
+        assertThat(failures.takeRejecting()).isEmpty();
+
+        for (int i = 0; i <= ConnectionFailures.REMEMBERED_MAX; i++) {
+            failures.onRejected(new Address("10.0.1." + i, 7600));
+        }
+        assertThat(failures.takeRejecting()).hasSize(ConnectionFailures.REMEMBERED_MAX);
     }
 
     private void repeat(Duration duration, Runnable failure) {
