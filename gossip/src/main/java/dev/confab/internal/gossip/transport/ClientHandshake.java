@@ -6,11 +6,13 @@ import dev.confab.internal.gossip.transport.TransportException.Kind;
 import dev.confab.internal.gossip.transport.tls.KeyMaterial;
 import dev.confab.internal.gossip.transport.tls.TlsFailure;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -35,11 +37,16 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
         this.dialledConnection = dialledConnection;
     }
 
-    @Override
-    public void channelActive(ChannelHandlerContext context) {
+    /** Starts the deadline. With TLS, {@link #channelActive} comes only after a {@link ClientHelloStep}. */
+    void onConnected(ChannelPipeline pipeline) {
+        ChannelHandlerContext context = Objects.requireNonNull(pipeline.context(this));
         Duration timeout = connectionContext.options().handshakeTimeout();
         Runnable giveUp = () -> fail(context, Kind.NOT_SENT, "no hello within " + timeout);
         deadline = context.executor().schedule(giveUp, timeout.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
         context.writeAndFlush(HelloCodec.write(connectionContext.hello()));
         context.fireChannelActive();
     }

@@ -63,17 +63,21 @@ record ConnectionContext(
 
     /** Adds TLS, if this node has it, to a connection that another node opened. */
     void addServerTls(Channel channel) {
-        keyMaterial()
-                .ifPresent(own -> addTls(channel, own.serverEngine(), () -> raftPeers.priorityOfAccepted(channel)));
+        handshakes.ifPresent(queue -> {
+            SSLEngine engine = keyMaterial().orElseThrow().serverEngine();
+            channel.pipeline().addLast(queue.handler(channel, engine, () -> raftPeers.priorityOfAccepted(channel)));
+        });
     }
 
     /** Adds TLS, if this node has it, to a connection to that address. */
     void addClientTls(Channel channel, Address to) {
-        keyMaterial().ifPresent(own -> addTls(channel, own.clientEngine(to), () -> raftPeers.priorityOfDialled(to)));
-    }
-
-    private void addTls(Channel channel, SSLEngine engine, Supplier<HandshakeQueue.Priority> priority) {
-        channel.pipeline().addLast(handshakes.orElseThrow().handler(channel, engine, priority));
+        handshakes.ifPresent(queue -> {
+            SSLEngine engine = keyMaterial().orElseThrow().clientEngine(to);
+            Supplier<HandshakeQueue.Priority> priority = () -> raftPeers.priorityOfDialled(to);
+            // Two executors: the cheap first step must not make all dials count as begun.
+            channel.pipeline().addLast(new ClientHelloStep(engine, queue.executor(channel, priority)));
+            channel.pipeline().addLast(queue.handler(channel, engine, priority));
+        });
     }
 
     PeerId node() {

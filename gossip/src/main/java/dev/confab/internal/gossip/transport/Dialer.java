@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.transport.TransportException.Kind;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
@@ -106,6 +107,7 @@ final class Dialer {
 
     private void connect(Address to, InetAddress ip, CompletableFuture<DialledConnection> dialledConnection) {
         connectionContext.raftPeers().onDialling(to, ip);
+        ClientHandshake handshake = new ClientHandshake(connectionContext, to, dialledConnection);
         new Bootstrap()
                 .group(connectionContext.loop())
                 .channel(NioSocketChannel.class)
@@ -117,12 +119,14 @@ final class Dialer {
                         ChannelPipeline pipeline = channel.pipeline();
                         connectionContext.addClientTls(channel, to);
                         pipeline.addLast(new FrameDecoder(), new FrameEncoder());
-                        pipeline.addLast(new ClientHandshake(connectionContext, to, dialledConnection));
+                        pipeline.addLast(handshake);
                     }
                 })
                 .connect(new InetSocketAddress(ip, to.port()))
-                .addListener(opened -> {
-                    if (!opened.isSuccess()) {
+                .addListener((ChannelFuture opened) -> {
+                    if (opened.isSuccess()) {
+                        handshake.onConnected(opened.channel().pipeline());
+                    } else {
                         onConnectFailed(to, opened.cause(), dialledConnection);
                     }
                 });

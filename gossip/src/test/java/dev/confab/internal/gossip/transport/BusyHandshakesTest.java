@@ -91,6 +91,22 @@ final class BusyHandshakesTest {
     }
 
     @Test
+    void shouldComputeNothingForADialThatTimesOutBeforeItsTurn() throws IOException {
+        try (ServerSocket peer = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            peer.setSoTimeout((int) LONG.toMillis());
+            Transport voter = start("voter", SHORT);
+            holdHandshakes(voter);
+
+            CompletableFuture<Void> sent = voter.send(new Address("127.0.0.1", peer.getLocalPort()), "echo", PAYLOAD);
+
+            try (RawPeer dialled = new RawPeer(peer.accept())) {
+                assertThat(dialled.isHungUpOn()).as("before any byte").isTrue();
+            }
+            assertThat(sent).failsWithin(LONG).withThrowableThat().withMessageContaining("no hello within");
+        }
+    }
+
+    @Test
     void shouldLimitWhatAPeerSendsWhileItWaits() throws IOException {
         Transport voter = start("voter", LONG);
         holdHandshakes(voter);
