@@ -164,7 +164,7 @@ public record Connection(ConfabOptions options, String place, Duration timeout) 
         return hasPeers && status.leader().isEmpty()
                 ? "nodes answer, but no leader does; confab status with a longer --timeout names the silent voters, and confab recover"
                         + " helps if a majority of them is lost for good; "
-                : "check that it runs and can be reached from here; ";
+                : "check that it runs and can be reached from here, past any firewall, proxy or sidecar; ";
     }
 
     static void removeShutdownHook(Thread hook) {

@@ -7,6 +7,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.FormationOutcome;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.transport.Hello;
+import java.util.List;
 import java.util.Optional;
 
 /** Hears what the node around the gossip has to act on. Called on the node loop; must not block. */
@@ -17,6 +18,16 @@ public interface GossipListener {
 
     /** Whether this node votes; told to all with every probe. */
     boolean isVoter();
+
+    /** Whether the options name that address as a seed. */
+    default boolean isSeed(Address address) {
+        return false;
+    }
+
+    /** The voters by this node's own ledger; empty if it has none. */
+    default List<PeerId> voters() {
+        return List.of();
+    }
 
     /** The leader as far as this node knows; it may be outdated. The connections for its commits are opened ahead. */
     default Optional<PeerId> leader() {

@@ -21,16 +21,20 @@ final class GossipMessenger {
     private final NodeLoop loop;
     private final Steppable gossip;
     private final LongSupplier nanoTime;
-    private final GossipListener listener;
+    private final BiConsumer<Address, String> onRefused;
     private boolean isSilent;
 
     GossipMessenger(
-            Transport transport, NodeLoop loop, Steppable gossip, LongSupplier nanoTime, GossipListener listener) {
+            Transport transport,
+            NodeLoop loop,
+            Steppable gossip,
+            LongSupplier nanoTime,
+            BiConsumer<Address, String> onRefused) {
         this.transport = transport;
         this.loop = loop;
         this.gossip = gossip;
         this.nanoTime = nanoTime;
-        this.listener = listener;
+        this.onRefused = onRefused;
     }
 
     long nanoTime() {
@@ -78,7 +82,7 @@ final class GossipMessenger {
         return isSilent ? CompletableFuture.completedFuture(null) : transport.send(to, subject, payload);
     }
 
-    /** As {@link #send}; the listener hears where that node refuses to talk to this one. */
+    /** As {@link #send}; {@code onRefused} is called if that node refuses to talk to this one. */
     CompletableFuture<Void> sendTellingRefusal(Address to, String subject, byte[] payload) {
         return send(to, subject, payload).whenComplete((sent, failure) -> tellIfRefused(to, failure));
     }
@@ -90,7 +94,7 @@ final class GossipMessenger {
 
     private void tellIfRefused(Address by, @Nullable Throwable failure) {
         if (failure instanceof TransportException refusal && refusal.kind() == TransportException.Kind.REFUSED) {
-            run(() -> listener.onRefused(by, String.valueOf(refusal.getMessage())));
+            run(() -> onRefused.accept(by, String.valueOf(refusal.getMessage())));
         }
     }
 }

@@ -148,6 +148,11 @@ final class MembershipEndpoint {
         membership.probe(address).forEach(this::send);
     }
 
+    /** See {@link Membership#probeForView}. */
+    void probeForView(Address address) {
+        membership.probeForView(address, gossipMessenger.nanoTime()).forEach(this::send);
+    }
+
     /** See {@link Membership#probeUnheard}. */
     void probeUnheard() {
         membership.probeUnheard(gossipMessenger.nanoTime()).forEach(this::send);
@@ -156,6 +161,11 @@ final class MembershipEndpoint {
     /** See {@link Membership#unheard}. */
     List<Address> unheard() {
         return membership.unheard();
+    }
+
+    /** See {@link Membership#forget}. */
+    boolean forget(Address address) {
+        return membership.forget(address);
     }
 
     /** Grows whenever somebody comes or goes. */

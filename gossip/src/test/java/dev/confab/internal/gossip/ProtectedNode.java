@@ -11,6 +11,7 @@ import dev.confab.internal.gossip.membership.MembershipOptions;
 import dev.confab.internal.gossip.membership.MembershipVariants;
 import dev.confab.internal.gossip.membership.Update;
 import dev.confab.internal.gossip.transport.ConnectedPeers;
+import dev.confab.internal.gossip.transport.ConnectionFailures;
 import dev.confab.internal.gossip.transport.ConnectionState;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.MessageHandler;
@@ -47,6 +48,7 @@ final class ProtectedNode {
     final MembershipEndpoint membership;
     final VoterFinder finder;
     long nowNanos = 1;
+    Optional<ConnectionFailures> failures = Optional.empty();
 
     private final String certificate;
     private final Map<String, MessageHandler> handlers = new HashMap<>();
@@ -60,7 +62,7 @@ final class ProtectedNode {
         Transport transport = proxy(Transport.class, this::transport);
         GossipListener listener = proxy(GossipListener.class, (name, ignored) -> name.equals("isVoter") ? false : null);
         EntryLog log = proxy(EntryLog.class, (name, ignored) -> Head.EMPTY);
-        messenger = new GossipMessenger(transport, tasks::add, null, () -> nowNanos, listener);
+        messenger = new GossipMessenger(transport, tasks::add, null, () -> nowNanos, (by, reason) -> {});
         membership = new MembershipEndpoint(SELF, options, log, new ViewAge(), messenger, new Random(1), listener);
         finder = new VoterFinder(transport, membership, messenger);
         membership.open((by, from, head) -> {});
@@ -128,6 +130,7 @@ final class ProtectedNode {
             case "delayNanos" -> 0L;
             case "voters" -> NAMES;
             case "certificate" -> certificate;
+            case "failures" -> failures;
             case "connected" -> connected;
             case "onMessage" -> handlers.put((String) arguments[0], (MessageHandler) arguments[1]);
             case "peerAt" -> Optional.ofNullable(dialled.get(arguments[0]));

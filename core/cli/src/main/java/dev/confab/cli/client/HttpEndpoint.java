@@ -168,14 +168,15 @@ public final class HttpEndpoint implements Endpoint {
         } else if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
             return new Problem(
                     Problem.Type.UNAVAILABLE,
-                    "cannot connect to " + url + "; check the address, and that the node or the forwarded port runs");
+                    "cannot connect to " + url
+                            + "; check the address, and that the node or the forwarded port runs, and any firewall or proxy in between");
         }
         String why = cause instanceof TimeoutException ? "it took too long" : String.valueOf(cause.getMessage());
         return lost(
                 request,
                 url + " did not answer (" + why + ")"
                         + (position == null
-                                ? "; check that this is the port of the HTTP API, and whether it has TLS"
+                                ? "; check that this is the port of the HTTP API, whether it has TLS, and any proxy or sidecar in between"
                                 : ""));
     }
 

@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.transport.FailureText;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.voters.NodeContext;
@@ -68,7 +69,7 @@ final class VoteEligibility {
                 .handle((done, failure) -> failure == null
                         ? ""
                         : "node " + candidate.node() + " cannot be reached at " + candidate.advertised() + " ("
-                                + reason(failure) + "); check advertise(...) and the network policy");
+                                + reason(failure) + "); " + FailureText.USUAL_CAUSES);
     }
 
     private static CompletableFuture<String> answer(String objection) {

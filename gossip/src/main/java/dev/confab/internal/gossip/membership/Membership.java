@@ -169,6 +169,14 @@ public final class Membership {
         return piggybackBatch.collected();
     }
 
+    /** As {@link #probe}, and the answer confirms this node's view. */
+    public List<OutgoingMessage<MembershipMessage>> probeForView(Address address, long nowNanos) {
+        if (!hasLeft()) {
+            partitionHealer.ask(address, nowNanos);
+        }
+        return piggybackBatch.collected();
+    }
+
     /** Probes several seeds and discovered addresses at which no living member is known, out of turn. */
     public List<OutgoingMessage<MembershipMessage>> probeUnheard(long nowNanos) {
         if (!hasLeft()) {
@@ -180,6 +188,11 @@ public final class Membership {
     /** The discovered addresses at which no living member is known. */
     public List<Address> unheard() {
         return partitionHealer.unheardOfDiscovered();
+    }
+
+    /** See {@link PartitionHealer#forget}. */
+    public boolean forget(Address address) {
+        return partitionHealer.forget(address);
     }
 
     /** Takes these addresses in place of those discovered before; nodes that nobody here knows are looked for there. */

@@ -41,7 +41,11 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
     void onConnected(ChannelPipeline pipeline) {
         ChannelHandlerContext context = Objects.requireNonNull(pipeline.context(this));
         Duration timeout = connectionContext.options().handshakeTimeout();
-        Runnable giveUp = () -> fail(context, Kind.NOT_SENT, "no hello within " + timeout);
+        Runnable giveUp = () -> fail(
+                context,
+                Kind.NOT_SENT,
+                "said no hello within " + timeout
+                        + "; the usual causes are an overloaded or paused node, another program on that port, and a proxy or sidecar in between");
         deadline = context.executor().schedule(giveUp, timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
@@ -57,7 +61,7 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         if (frame instanceof Frame.Refusal refusal) {
-            fail(context, kindOfRefusal(context), "refused this node: " + refusal.reason());
+            reject(context, "refused this node: " + refusal.reason());
         } else if (frame instanceof Frame.Greeting greeting) {
             welcome(context, greeting);
         } else {
@@ -74,8 +78,13 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
             dialledConnection.complete(new DialledConnection(context.channel(), peer));
             context.pipeline().remove(this);
         } catch (StrangerException e) {
-            fail(context, kindOfRefusal(context), "is not of this cluster: " + e.getMessage());
+            reject(context, "is not of this cluster: " + e.getMessage());
         }
+    }
+
+    private void reject(ChannelHandlerContext context, String reason) {
+        connectionContext.failures().onRejected(to);
+        fail(context, kindOfRefusal(context), reason);
     }
 
     /** A refusal counts as a failure of this node, so only a peer that is believed can refuse; any other is just not reached. */
@@ -125,7 +134,7 @@ final class ClientHandshake extends SimpleChannelInboundHandler<Frame> {
         if (own.isPresent() && isTlsDone) {
             return TlsFailure.describeHangUpAfterHandshake(own.get());
         }
-        return "it hung up, probably because it " + (own.isPresent() ? "does not speak" : "requires") + " TLS; "
+        return "it hung up; the usual causes are TLS on one side only, a proxy or sidecar, and a node that is stopping; "
                 + FailureText.TLS_ON_BOTH_SIDES + ", or see its log";
     }
 

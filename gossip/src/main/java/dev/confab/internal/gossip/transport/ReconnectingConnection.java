@@ -267,11 +267,14 @@ final class ReconnectingConnection {
         refusedAtNanos = System.nanoTime();
         if (ReleasedText.TWO_CLUSTERS.isIn(lastReason)) { // the remedy depends on this node's options
             LOG.warn(
-                    "[{}] {}; status().problem() says what to do",
+                    "[{}] {}; unless that address is now forgotten, status().problem() says what to do",
                     connectionContext.node(),
                     PeerIdentity.withoutAdvice(lastReason));
         } else {
-            LOG.warn("[{}] {}; correct it and start the node again", connectionContext.node(), lastReason);
+            LOG.warn(
+                    "[{}] {}; if a node of this cluster should be there, correct that and restart the node at fault",
+                    connectionContext.node(),
+                    lastReason);
         }
         become(ConnectionState.DISCONNECTED, lastReason);
         outbox.gather(pendingRequests);

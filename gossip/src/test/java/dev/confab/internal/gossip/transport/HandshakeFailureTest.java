@@ -81,6 +81,17 @@ final class HandshakeFailureTest {
         }
     }
 
+    @Test
+    void shouldNoteTheAddressOfANodeOfAnotherCluster() {
+        try (Transport a = start("a", "none");
+                Transport b = NettyTransport.start(
+                        TransportOptions.builder("bank", PeerId.of("b")).build())) {
+            assertThat(send(a, b)).failsWithin(LONG);
+
+            assertThat(a.failures().orElseThrow().takeRejecting()).containsExactly(b.advertised());
+        }
+    }
+
     /** Proves too that a peer of the removed authority cannot resume its TLS session. */
     @Test
     void shouldUseANewAuthorityForNewConnectionsAndKeepOpenOnes() {

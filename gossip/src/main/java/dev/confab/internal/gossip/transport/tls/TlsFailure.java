@@ -50,7 +50,8 @@ public final class TlsFailure {
 
     /** In TLS 1.3 the dialler is done before its certificate is checked, and the alert may be lost when the peer hangs up. */
     public static String describeHangUpAfterHandshake(KeyMaterial own) {
-        return "TLS: it hung up after the handshake, so it probably refused " + ownCertificate(own);
+        return "TLS: it hung up after the handshake; the usual causes are a node that is stopping, a proxy or sidecar in between,"
+                + " and that it refused " + ownCertificate(own);
     }
 
     private static String ownCertificate(KeyMaterial own) {
