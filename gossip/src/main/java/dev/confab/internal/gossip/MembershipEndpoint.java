@@ -11,6 +11,7 @@ import dev.confab.internal.gossip.membership.MembershipCodec;
 import dev.confab.internal.gossip.membership.MembershipMessage;
 import dev.confab.internal.gossip.membership.MembershipOptions;
 import dev.confab.internal.gossip.membership.OutgoingMessage;
+import dev.confab.internal.gossip.transport.ConnectionState;
 import dev.confab.internal.gossip.transport.Hello;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -208,7 +209,8 @@ final class MembershipEndpoint {
     /** @return a future that completes when the goodbyes are with the operating system, or will not get there */
     CompletableFuture<Void> leave() {
         List<CompletableFuture<Void>> sent = new ArrayList<>();
-        membership.leave(gossipMessenger.nanoTime()).forEach(out -> sent.add(send(out)));
+        Predicate<Address> isConnected = to -> gossipMessenger.transport().state(to) == ConnectionState.CONNECTED;
+        membership.leave(gossipMessenger.nanoTime(), isConnected).forEach(out -> sent.add(send(out)));
         return CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new));
     }
 

@@ -69,17 +69,18 @@ final class MemberStates {
     }
 
     /**
-     * Takes in news.
+     * Takes in news. That an unknown member is gone counts only if it says so itself, as a job does that ends before the news of its
+     * start has spread. From others, it may be about a member that this node has forgotten, and would circulate for ever.
      *
      * @return whether this node was accused and has contradicted: then the one who told should hear of it at once
      */
-    boolean hear(Update heard, ClockReading at) {
+    boolean hear(Update heard, PeerId teller, ClockReading at) {
         Member member = heard.member();
         if (member.id().equals(self.id())) {
             return contradict(member);
         }
         boolean isNewAndGone = table.get(member.id()) == null && member.state().isGone();
-        if (!isNewAndGone) { // else it may have been forgotten here already, and would never be everywhere
+        if (!isNewAndGone || member.id().equals(teller)) {
             take(heard, at, true);
         }
         return false;
@@ -149,7 +150,6 @@ final class MemberStates {
     void leave(ClockReading at) {
         self = self.as(MemberState.LEFT);
         table.put(self, at.nowNanos());
-        news.add(Update.of(self));
     }
 
     private void take(Update heard, ClockReading at, boolean isToldOn) {
@@ -157,21 +157,25 @@ final class MemberStates {
         MemberView row = table.get(member.id());
         if (row != null && !member.supersedes(row.member())) {
             confirm(heard, row.member());
+            if (isToldOn) {
+                repeatGoodbye(member, row.member(), at);
+            }
             return;
         }
         boolean isKnownLife = row != null && member.isSameLifeAs(row.member());
         if (!isKnownLife && !host.isCredible(member)) {
             return;
         }
-        if (row == null && !hasPlaceFor(member)) {
+        if (row == null && !hasPlaceFor(member, isToldOn)) {
             return;
         }
         table.put(member, at.nowNanos() - TimeUnit.SECONDS.toNanos(heard.goneSeconds()));
         follow(heard, at);
-        if (row == null) {
+        boolean wasLiving = row != null && !row.member().state().isGone();
+        if (wasLiving && member.state().isGone()) {
+            turn.remove(member.id());
+        } else if (!wasLiving && !member.state().isGone()) {
             turn.add(member.id());
-        } else if (row.member().state().isGone() && !member.state().isGone()) {
-            turn.addAgain(member.id());
         }
         if (isToldOn) {
             news.add(heard);
@@ -179,8 +183,16 @@ final class MemberStates {
         tell(row == null ? null : row.member(), heard);
     }
 
-    private boolean hasPlaceFor(Member newcomer) {
-        return newcomer.state().isGone() ? !table.isFull() : table.makeRoom();
+    private boolean hasPlaceFor(Member newcomer, boolean isNews) {
+        return newcomer.state().isGone() && !isNews ? !table.isFull() : table.makeRoom();
+    }
+
+    /** A node that accuses a member which has left has missed the goodbye. No digest covers the gone, so nothing else would correct it. */
+    private void repeatGoodbye(Member heard, Member known, ClockReading at) {
+        boolean isAccused = heard.state() == MemberState.SUSPECT || heard.state() == MemberState.DEAD;
+        if (isAccused && known.state() == MemberState.LEFT) {
+            news.add(table.update(known, at.nowNanos()));
+        }
     }
 
     private void follow(Update heard, ClockReading at) {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Who is in the fleet, where, and whether it lives: SWIM (Das, Gupta, Motivala 2002) with the extensions of Lifeguard
@@ -48,7 +49,7 @@ public final class Membership {
     /** For how long a few news, without a suspicion among them, are told at the full rate. */
     private static final long TRICKLE_NANOS_MAX = 5_000_000_000L;
 
-    /** How many peers hear a goodbye at once; they tell it on. */
+    /** How many random peers hear a goodbye at once, and how many connected ones; they tell it on. */
     private static final int GOODBYES = 8;
 
     private final MembershipOptions options;
@@ -203,14 +204,34 @@ public final class Membership {
     /**
      * Says goodbye. From then on this node is silent and deaf.
      *
+     * @param isConnected whether this node has an open connection to that address
      * @return what tells a few peers, who tell it on; where none of it arrives the others find out by themselves
      */
-    public List<OutgoingMessage<MembershipMessage>> leave(long nowNanos) {
+    public List<OutgoingMessage<MembershipMessage>> leave(long nowNanos, Predicate<Address> isConnected) {
         if (!hasLeft()) {
             memberStates.leave(moment(nowNanos));
-            memberStates.turn().pick(GOODBYES, memberStates::isLivingPeer).forEach(piggybackBatch::news);
+            Update goodbye = Update.of(self());
+            List<Address> connected =
+                    contacts().filter(isConnected).limit(GOODBYES).toList();
+            connected.forEach(address -> piggybackBatch.wordByConnection(address, goodbye)); // datagrams may be blocked
+            addressesOf(memberStates.turn().pick(GOODBYES, memberStates::isLivingPeer).stream())
+                    .filter(address -> !connected.contains(address))
+                    .forEach(address -> piggybackBatch.word(address, goodbye));
         }
         return piggybackBatch.collected();
+    }
+
+    /** Where this node may be known. One probe makes it a member at a seed or a discovered address, even if no answer gets back. */
+    private Stream<Address> contacts() {
+        Stream<Address> peers = addressesOf(members().keySet().stream().filter(memberStates::isLivingPeer));
+        Stream<Address> seeds = options.seeds().stream()
+                .filter(seed -> !seed.means(self().id(), self().address()))
+                .map(Seed::address);
+        return Stream.concat(peers, Stream.concat(seeds, unheard().stream())).distinct();
+    }
+
+    private Stream<Address> addressesOf(Stream<PeerId> peers) {
+        return peers.map(members()::get).map(row -> row.member().address());
     }
 
     /**
@@ -311,7 +332,7 @@ public final class Membership {
     private void hearNews(Member from, List<Update> updates, ClockReading at) {
         boolean wasAccused = false;
         for (Update update : updates) {
-            wasAccused |= memberStates.hear(update, at);
+            wasAccused |= memberStates.hear(update, from.id(), at);
         }
         if (wasAccused) {
             piggybackBatch.word(from.address(), Update.of(self()));

@@ -87,6 +87,10 @@ final class PiggybackBatch {
         send(to, new Updates(List.of(update)));
     }
 
+    void wordByConnection(Address to, Update update) {
+        out.add(new OutgoingMessage<>(to, new Updates(List.of(update))));
+    }
+
     void send(Address to, MembershipMessage message) {
         out.add(new OutgoingMessage<>(to, message, message.mayBeDatagram()));
     }

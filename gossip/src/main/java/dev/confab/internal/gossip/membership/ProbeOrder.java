@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Whose turn it is to be probed: everybody once per round, each round in a new random order, as in SWIM §4.3, so that the
- * time until a peer is probed is bounded. Newcomers get a random place in the round. Also picks peers at random. Confined
- * to the node loop.
+ * time until a peer is probed is bounded. Newcomers get a random place in the round. Also picks peers at random, from the
+ * round. So it must hold only living peers: among thousands that are gone, a pick would find nobody. Confined to the node loop.
  */
 final class ProbeOrder {
 
@@ -30,18 +30,20 @@ final class ProbeOrder {
         this.random = random;
     }
 
-    /** Gives one that came back a place, unless it has one. */
-    void addAgain(PeerId peer) {
-        if (!round.contains(peer)) {
-            add(peer);
-        }
-    }
-
     /** Gives a newcomer a place among those whose turn is still to come. */
     void add(PeerId peer) {
         int place = next + random.nextInt(round.size() - next + 1);
         round.add(peer);
         Collections.swap(round, place, round.size() - 1);
+    }
+
+    /** Takes a peer that is gone out of the round. */
+    void remove(PeerId peer) {
+        int place = round.indexOf(peer);
+        if (place >= 0) {
+            round.remove(place);
+            next -= place < next ? 1 : 0;
+        }
     }
 
     /** Makes that peer the next one, out of turn. */
@@ -86,7 +88,6 @@ final class ProbeOrder {
         return picked;
     }
 
-    /** Those that do not suit are left out: among the many that are gone after a deployment, picks would find nobody. */
     private void begin(Collection<PeerId> all, Predicate<PeerId> suits) {
         round.clear();
         all.stream().filter(suits).forEach(round::add);

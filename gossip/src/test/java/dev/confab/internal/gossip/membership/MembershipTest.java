@@ -145,7 +145,7 @@ class MembershipTest {
     @Test
     void shouldSayGoodbyeAndBeSilentThen() {
         MembershipHarness node = MembershipHarness.knowing("b", "c");
-        List<OutgoingMessage<MembershipMessage>> goodbyes = node.membership.leave(node.now);
+        List<OutgoingMessage<MembershipMessage>> goodbyes = node.membership.leave(node.now, address -> false);
         assertThat(goodbyes)
                 .hasSize(2)
                 .allSatisfy(one ->
@@ -154,7 +154,47 @@ class MembershipTest {
         node.live(10);
         node.receive("b", new Probe(1, ProbePayload.NONE, null, List.of(Update.suspicion(SELF, PeerId.of("b")))));
         assertThat(node.sent).isEmpty();
-        assertThat(node.membership.leave(node.now)).isEmpty();
+        assertThat(node.membership.leave(node.now, address -> true)).isEmpty();
+    }
+
+    @Test
+    void shouldSayGoodbyeByTheOpenConnectionsEvenIfNobodyHasAnswered() {
+        List<Seed> seeds = List.of(Seed.parse("self:1"), Seed.parse("seed:1"), Seed.parse("down:1"));
+        MembershipHarness node = new MembershipHarness(MembershipOptions.of(seeds, 10));
+        node.membership.discovered(List.of(Address.parse("pod:1"), Address.parse("down:2")));
+
+        var goodbyes =
+                node.membership.leave(node.now, address -> !address.host().equals("down"));
+
+        assertThat(goodbyes).extracting(one -> one.to().host()).containsExactly("seed", "pod");
+        assertThat(goodbyes).noneMatch(OutgoingMessage::mayBeDatagram);
+    }
+
+    @Test
+    void shouldSayGoodbyeToEightRandomPeersAndEightConnectedOnes() {
+        MembershipHarness node = MembershipHarness.knowing(names(500));
+
+        var goodbyes = node.membership.leave(node.now, address -> true);
+
+        assertThat(goodbyes).extracting(OutgoingMessage::to).hasSize(16).doesNotHaveDuplicates();
+        assertThat(goodbyes).filteredOn(OutgoingMessage::mayBeDatagram).hasSize(8);
+        assertThat(goodbyes)
+                .extracting(OutgoingMessage::message)
+                .containsOnly(new Updates(List.of(Update.of(SELF.as(MemberState.LEFT)))));
+    }
+
+    @Test
+    void shouldTakeTheGoodbyeOfAnUnknownMemberOnlyFromItselfEvenIfTheTableIsFull() {
+        MembershipHarness node = new MembershipHarness(MembershipOptions.of(List.of(), 2));
+        node.tell("old", Update.of(member("old", 1)), Update.of(member("old", 1).as(MemberState.LEFT)));
+        Update goodbye = Update.of(member("job", 1).as(MemberState.LEFT));
+
+        node.tell("other", goodbye);
+        assertThat(node.membership.members()).doesNotContainKey(PeerId.of("job"));
+
+        node.tell("job", goodbye);
+        node.tell("other", Update.of(member("job", 1)));
+        assertThat(node.state("job")).isEqualTo(MemberState.LEFT);
     }
 
     @Test

@@ -3,7 +3,9 @@ package dev.confab.internal.gossip.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.gossip.wire.PeerId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,17 +29,21 @@ final class ProbeOrderTest {
     }
 
     @Test
-    void shouldGiveOneThatCameBackOnePlace() {
-        turn.next(() -> living, peer -> true);
-        PeerId back = PeerId.of("back");
+    void shouldGiveTheOthersOneTurnEachWhenPeersGoDuringARound() {
+        List<PeerId> probed = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            probed.add(turn.next(() -> living, peer -> true).orElseThrow());
+        }
+        List<PeerId> waiting = new ArrayList<>(living);
+        waiting.removeAll(probed);
 
-        turn.addAgain(back);
-        turn.addAgain(back);
+        turn.remove(probed.get(0));
+        turn.remove(waiting.remove(0));
 
         assertThat(Stream.generate(() -> turn.next(List::of, peer -> true))
-                        .takeWhile(java.util.Optional::isPresent)
-                        .filter(next -> next.orElseThrow().equals(back)))
-                .hasSize(1);
+                        .takeWhile(Optional::isPresent)
+                        .map(Optional::orElseThrow))
+                .containsExactlyInAnyOrderElementsOf(waiting);
     }
 
     private static List<PeerId> names(String prefix, int count) {

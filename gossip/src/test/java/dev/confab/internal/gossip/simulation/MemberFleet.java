@@ -131,8 +131,12 @@ final class MemberFleet {
 
     void leave(int number) {
         Node node = nodes.get(number);
-        send(node, node.membership.leave(network.now()));
+        send(node, node.membership.leave(network.now(), this::isSeed)); // a node keeps its connections to the seeds
         nodes.remove(number);
+    }
+
+    private boolean isSeed(Address address) {
+        return seeds.stream().anyMatch(seed -> seed.address().equals(address));
     }
 
     /** Stops the process; what arrives waits to be read. */
