@@ -32,8 +32,11 @@ final class LargeFleet implements Harness {
                     JVM_OPTIONS.stream(), Stream.of("-XX:+AlwaysPreTouch", "-XX:+UseTransparentHugePages"))
             .toList();
 
-    /** A JVM starts one thread at a time, so nodes that share it queue up for their listener threads. This starts those before the put. */
-    private static final boolean PRESTARTS = Boolean.getBoolean("prestart");
+    /**
+     * Whether the listener threads are started before the first put; {@code -Dprestart=false} turns that off. A JVM starts one thread at a
+     * time, so hundreds of nodes that share it would queue up for theirs, which nodes with their own JVMs never do.
+     */
+    private static final boolean PRESTARTS = Boolean.parseBoolean(System.getProperty("prestart", "true"));
 
     private static final int WARM_UP_PUTS = 25;
     private static final int HOGS = 300;
