@@ -198,6 +198,21 @@ class MembershipTest {
     }
 
     @Test
+    void shouldRepeatAGoodbyeIfAnotherNodeAccusesTheMember() {
+        MembershipHarness node = MembershipHarness.knowing("b", "job");
+        Member left = member("job", 1).as(MemberState.LEFT);
+        node.tell("job", Update.of(left));
+        node.live(10);
+        node.sent.clear();
+
+        node.tell("b", Update.suspicion(member("job", 1), PeerId.of("b")));
+        node.live(0.5);
+
+        assertThat(node.sent(Updates.class, news -> news.updates().contains(new Update(left, null, 10))))
+                .isNotEmpty();
+    }
+
+    @Test
     void shouldHearOfGoodbyesAndReturns() {
         MembershipHarness node = MembershipHarness.knowing("b");
         node.tell("c", Update.of(member("b", 1).as(MemberState.LEFT)));

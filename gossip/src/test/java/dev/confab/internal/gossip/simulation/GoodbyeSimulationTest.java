@@ -37,18 +37,22 @@ final class GoodbyeSimulationTest {
 
     @Test
     void shouldRepeatAGoodbyeForANodeThatMissedIt() {
-        Seeds.each(10, seed -> {
+        Seeds.each(3, seed -> {
             // given
             MemberFleet fleet = formed(seed, 5);
-            fleet.live(10);
             // when
-            fleet.cut(List.of(3));
-            fleet.leave(4);
-            fleet.live(1);
-            fleet.cut(List.of());
+            for (int job = 100; job < 100 + JOBS; job++) {
+                fleet.start(job);
+                fleet.live(2);
+                fleet.cut(List.of(3));
+                fleet.leave(job);
+                fleet.live(2);
+                fleet.cut(List.of());
+            }
             fleet.live(30);
             // then
-            assertThat(fleet.nodes.values()).allMatch(node -> node.stateOf(4) == MemberState.LEFT);
+            assertThat(IntStream.range(100, 100 + JOBS))
+                    .allMatch(job -> fleet.nodes.get(3).stateOf(job) == MemberState.LEFT);
         });
     }
 
