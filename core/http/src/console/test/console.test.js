@@ -311,6 +311,20 @@ describe('the console', { timeout: 900_000 }, () => {
         }
     });
 
+    test('sums up departed followers, and keeps voters and vanished nodes in their places', async () => {
+        const status = await cluster.api('GET status');
+        const gone = (node, role, state, heardMillisAgo) => ({ node, role, state, heardMillisAgo, address: 'x:1', labels: {} });
+        const jobs = Array.from({ length: 420 }, (_, i) => gone(`job-${i}`, 'follower', 'left', 1000 - i));
+        const nodes = [gone('old-voter', 'voter', 'left'), gone('cut-off', 'follower', 'dead'), gone('old', 'follower', 'dead'), ...jobs];
+        const root = await logIn('root', 'browse');
+        await root.page.route(/\/v1\/status/, (route) => route.fulfill({ json: { ...status, nodes, vanished: ['cut-off'] } }));
+        await root.open('cluster');
+        await root.sees('2 nodes', 'job-419', 'Show more of 421 departed nodes');
+        assert.deepEqual(await root.page.locator('.places strong').allTextContents(), ['old-voter', 'cut-off']);
+        assert.equal(await root.page.locator('.tiles li').count(), 8);
+        await root.inspect('departed');
+    });
+
     test('keeps the draft through an expired login and a new one at the provider', async () => {
         await store('prod/acme/login', { k: 1 });
         const alice = await logIn('alice', 'browse?ns=prod/acme/login');

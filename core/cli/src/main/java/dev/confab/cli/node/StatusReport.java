@@ -7,7 +7,9 @@ import dev.confab.internal.api.message.NodeMessages.NodeView;
 import dev.confab.internal.api.message.NodeMessages.StatusView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.NameList;
 import dev.confab.internal.text.Passwords;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,13 +20,46 @@ public record StatusReport(StatusView status, List<String> silentSeeds) {
     /** How many problems, and how many notes, are printed as text. */
     public static final int LINES_MAX = 30;
 
+    /** Up to this many departed followers have rows; more are summed up. */
+    private static final int DEPARTED_ROWS_MAX = 5;
+
     String text() {
+        List<NodeView> departed =
+                status.nodes().stream().filter(this::hasDeparted).toList();
+        boolean isSummedUp = departed.size() > DEPARTED_ROWS_MAX;
+        List<NodeView> listed = status.nodes().stream()
+                .filter(node -> !(isSummedUp && hasDeparted(node)))
+                .toList();
+        return heading() + "\n" + table(listed)
+                + (isSummedUp ? summary(departed, "left") + summary(departed, "dead") : "");
+    }
+
+    private String heading() {
         AccessMode mode = AccessMode.valueOf(status.access().toUpperCase(Locale.ROOT));
         return "revision " + status.revision() + ", led by "
                 + status.leader().orElse("nobody") + "\n"
                 + (mode == AccessMode.OFF ? "" : GrantTexts.line(mode))
                 + lines("", status.placement().stream().toList()) + lines("problem: ", status.problems())
-                + lines("note: ", status.notes()) + "\n" + table();
+                + lines("note: ", status.notes());
+    }
+
+    /** A voter, or a node that vanished lately, may need action. A node before 0.5.0 does not say which have vanished. */
+    private boolean hasDeparted(NodeView node) {
+        boolean isLongDead = node.state().equals("dead")
+                && status.vanished()
+                        .filter(names -> !names.contains(node.node()))
+                        .isPresent();
+        return node.role().equals("follower") && (node.state().equals("left") || isLongDead);
+    }
+
+    /** Names those first that were heard last. */
+    private static String summary(List<NodeView> departed, String state) {
+        List<String> names = departed.stream()
+                .filter(node -> node.state().equals(state))
+                .sorted(Comparator.comparing(node -> node.heardMillisAgo().orElse(Long.MAX_VALUE)))
+                .map(NodeView::node)
+                .toList();
+        return names.isEmpty() ? "" : Escapes.line(state + ": " + NameList.of(names)) + "; --json has all\n";
     }
 
     Map<String, Object> json() {
@@ -52,10 +87,9 @@ public record StatusReport(StatusView status, List<String> silentSeeds) {
     }
 
     /** The last cell is dropped by a table without that column. */
-    private Table table() {
+    private Table table(List<NodeView> nodes) {
         String titles = "NODE ROLE STATE REVISION BEHIND HEARD ADDRESS" + (status.isProtected() ? " CERTIFICATE" : "");
         Table table = new Table(titles.split(" ", -1));
-        List<NodeView> nodes = status.nodes();
         for (NodeView node : nodes) {
             String heard = node.heardMillisAgo().isPresent()
                     ? (node.heardMillisAgo().get() / 1000) + " s ago"

@@ -72,8 +72,17 @@ final class FleetReader {
                         .max(Comparator.naturalOrder())
                         .orElse(null),
                 silent.size(),
-                silent.stream().limit(NAMES_MAX).map(this::silentNode).toList(),
+                latest(silent, nowNanos).stream().map(this::silentNode).toList(),
                 rejecting());
+    }
+
+    /** The dead are remembered for a day, and must not crowd out a node that has just fallen silent. */
+    static List<MemberView> latest(List<MemberView> silent, long nowNanos) {
+        return silent.stream()
+                .sorted(Comparator.comparingLong(peer -> nowNanos - peer.goneNanos()))
+                .limit(NAMES_MAX)
+                .sorted(Comparator.comparing(peer -> peer.member().id().name()))
+                .toList();
     }
 
     private List<String> rejecting() {

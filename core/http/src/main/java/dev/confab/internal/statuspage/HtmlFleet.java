@@ -23,7 +23,7 @@ record HtmlFleet(Html html, StatusReport report) {
             fleet.silent().forEach(this::addSilent);
             html.add(
                     fleet.silentCount() > fleet.silent().size()
-                            ? "<li>and more: <code>confab status</code></li></ul>"
+                            ? "<li>and more: <code>confab status --json</code></li></ul>"
                             : "</ul>");
         }
         fleet.rejecting()
