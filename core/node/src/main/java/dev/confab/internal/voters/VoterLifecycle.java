@@ -36,6 +36,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
     private final NodeContext context;
     private final CommitPublisher commitPublisher;
     private final VoterChangeNotifier voterChangeNotifier;
+    private final VoteAdvice voteAdvice;
     private final LocalLedger own;
     private final FoundingExecutor founding;
     private final ReleaseCheck releaseCheck;
@@ -49,6 +50,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         this.context = context;
         this.commitPublisher = commitPublisher;
         this.voterChangeNotifier = voterChangeNotifier;
+        this.voteAdvice = new VoteAdvice(context);
         this.own = new LocalLedger(context, commitPublisher);
         context.threads().supervisor().addRepair(own::connect);
         this.founding = new FoundingExecutor(context, own, this::startVoting);
@@ -318,6 +320,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         }
         own.admit(voters);
         voterChangeNotifier.hear(voters);
+        voteAdvice.onVoters(self(), voters);
     }
 
     /** A voter whose epoch was superseded by a recovery elsewhere steps aside as soon as it hears of it. */
