@@ -171,16 +171,24 @@ final class MemberStates {
         }
         table.put(member, at.nowNanos() - TimeUnit.SECONDS.toNanos(heard.goneSeconds()));
         follow(heard, at);
-        boolean wasLiving = row != null && !row.member().state().isGone();
-        if (wasLiving && member.state().isGone()) {
-            turn.remove(member.id());
-        } else if (!wasLiving && !member.state().isGone()) {
-            turn.add(member.id());
-        }
+        updateTurn(row, member);
         if (isToldOn) {
             news.add(heard);
         }
         tell(row == null ? null : row.member(), heard);
+    }
+
+    /** The dead keep their place until the round ends: in an overload many come back, and each would get another turn. */
+    private void updateTurn(@Nullable MemberView before, Member now) {
+        if (before == null) {
+            if (!now.state().isGone()) {
+                turn.add(now.id());
+            }
+        } else if (now.state() == MemberState.LEFT) {
+            turn.remove(now.id());
+        } else if (before.member().state().isGone() && !now.state().isGone()) {
+            turn.addAgain(now.id());
+        }
     }
 
     private boolean hasPlaceFor(Member newcomer, boolean isNews) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whose turn it is to be probed: everybody once per round, each round in a new random order, as in SWIM §4.3, so that the
  * time until a peer is probed is bounded. Newcomers get a random place in the round. Also picks peers at random, from the
- * round. So it must hold only living peers: among thousands that are gone, a pick would find nobody. Confined to the node loop.
+ * round. So the departed must stay out of it: among thousands of them, a pick would find nobody. Confined to the node loop.
  */
 final class ProbeOrder {
 
@@ -30,6 +30,13 @@ final class ProbeOrder {
         this.random = random;
     }
 
+    /** Gives one that came back a place, unless it has one. */
+    void addAgain(PeerId peer) {
+        if (!round.contains(peer)) {
+            add(peer);
+        }
+    }
+
     /** Gives a newcomer a place among those whose turn is still to come. */
     void add(PeerId peer) {
         int place = next + random.nextInt(round.size() - next + 1);
@@ -37,7 +44,7 @@ final class ProbeOrder {
         Collections.swap(round, place, round.size() - 1);
     }
 
-    /** Takes a peer that is gone out of the round. */
+    /** Takes a peer that has left out of the round. */
     void remove(PeerId peer) {
         int place = round.indexOf(peer);
         if (place >= 0) {

@@ -46,6 +46,20 @@ final class ProbeOrderTest {
                 .containsExactlyInAnyOrderElementsOf(waiting);
     }
 
+    @Test
+    void shouldGiveOneThatCameBackOnePlace() {
+        turn.next(() -> living, peer -> true);
+        PeerId back = PeerId.of("back");
+
+        turn.addAgain(back);
+        turn.addAgain(back);
+
+        assertThat(Stream.generate(() -> turn.next(List::of, peer -> true))
+                        .takeWhile(Optional::isPresent)
+                        .filter(next -> next.orElseThrow().equals(back)))
+                .hasSize(1);
+    }
+
     private static List<PeerId> names(String prefix, int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> PeerId.of(prefix + "-" + i))
