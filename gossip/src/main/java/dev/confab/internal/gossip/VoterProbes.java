@@ -2,7 +2,6 @@ package dev.confab.internal.gossip;
 
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.membership.MemberView;
-import dev.confab.internal.gossip.transport.ConnectionFailures;
 import dev.confab.internal.gossip.transport.ConnectionState;
 import java.util.List;
 import java.util.Random;
@@ -42,11 +41,7 @@ final class VoterProbes {
     }
 
     private boolean missesLinks() {
-        Set<Address> unreached = messenger
-                .transport()
-                .failures()
-                .map(ConnectionFailures::unreached)
-                .orElse(Set.of());
+        Set<Address> unreached = messenger.transport().unreached();
         return !unreached.isEmpty() && membership.peers().stream().anyMatch(peer -> unreached.contains(peer.address()));
     }
 

@@ -169,7 +169,7 @@ public final class HttpEndpoint implements Endpoint {
             return new Problem(
                     Problem.Type.UNAVAILABLE,
                     "cannot connect to " + url
-                            + "; check the address, and that the node or the forwarded port runs, and any firewall or proxy in between");
+                            + "; check the address, any firewall or proxy in between, and that the node or the forwarded port runs");
         }
         String why = cause instanceof TimeoutException ? "it took too long" : String.valueOf(cause.getMessage());
         return lost(

@@ -27,7 +27,7 @@ public final class ClockProblems {
     }
 
     private static Optional<String> logAhead(Instant logTime, Instant now) {
-        return logTime.isAfter(now.plus(VoterClocks.TOLERANCE))
+        return VoterClocks.isAhead(logTime, now)
                 ? Optional.of(
                         "the log's time is ahead of the voters' clocks until " + logTime.truncatedTo(ChronoUnit.SECONDS)
                                 + ", because a clock is or was wrong. Until then no temporary value ends, and no change can be scheduled for an earlier time")

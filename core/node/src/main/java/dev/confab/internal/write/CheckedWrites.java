@@ -197,8 +197,7 @@ public final class CheckedWrites {
             NodeChecks.Look look = checks.look(state, cause, command, encryption, looks);
             encryption.spend(nanoTime.getAsLong() - begunNanos);
             if (look.isPassed()) {
-                mayWarn = Warnings.mayApply(state, command)
-                        || LogTime.warning(state, command, checks.now()).isPresent();
+                mayWarn = Warnings.mayApply(state, command, checks.now());
                 vitals.whenComplete(
                         send(NodeChecks.guarded(look.command(), conditions())),
                         (outcome, failure) -> answered(state, outcome, failure));

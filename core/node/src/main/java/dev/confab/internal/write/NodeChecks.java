@@ -89,7 +89,7 @@ public final class NodeChecks {
 
     /** Looks at the command in that state, and encrypts its values under sealed prefixes. */
     Look look(State state, Cause cause, Command asked, Encryption encryption, int attempt) {
-        Optional<RuntimeException> tooEarly = LogTime.refusal(state, asked, now());
+        Optional<RuntimeException> tooEarly = LogTimeChecks.refusal(state, asked, now());
         if (tooEarly.isPresent()) {
             return Look.failed(tooEarly.get());
         }

@@ -74,7 +74,7 @@ public interface Ledger extends AutoCloseable {
         return Set.of();
     }
 
-    /** The time that this leader gives an entry while its own clock shows that one; see {@link VoterClocks}. */
+    /** Returns the timestamp for a new entry, given this node's clock; see {@link VoterClocks}. */
     default Instant timeToStamp(Instant own) {
         return own;
     }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class VoterClocks {
 
     /** How far a clock may differ from the majority's before it counts as wrong. */
-    public static final Duration TOLERANCE = Duration.ofMinutes(1);
+    private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
     private static final String SUBJECT = "raft.clock";
     private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -69,12 +69,17 @@ public final class VoterClocks {
         this.nanoTime = nanoTime;
     }
 
-    /** Call it before the node hears anybody, and not when its ledger opens: a node that does not answer passes for an older release. */
+    /** Answers requests for this node's clock. Call it before the node accepts messages: one without this handler is taken for an older release. */
     public static void answer(Transport transport, InstantSource clock) {
         transport.onRequest(
                 SUBJECT,
                 (from, question) -> CompletableFuture.completedFuture(
                         WireWriter.create().writeLong(clock.millis()).toBytes()));
+    }
+
+    /** Whether that time is over a minute after the other. */
+    public static boolean isAhead(Instant time, Instant other) {
+        return time.isAfter(other.plus(TOLERANCE));
     }
 
     /** Asks that voter for its clock if that is due. */
@@ -122,7 +127,7 @@ public final class VoterClocks {
     /** Returns this node's time, or the majority's if that is too far behind. A clock that is behind only makes schedules late. */
     Instant timeToStamp(Instant own, List<PeerId> voters) {
         Instant majority = reachedByMajority(own, voters, nanoTime.getAsLong());
-        return own.isAfter(majority.plus(TOLERANCE)) ? majority : own;
+        return isAhead(own, majority) ? majority : own;
     }
 
     /** Returns the voters whose clocks are wrong, each with how far it is ahead; negative if it is behind. */

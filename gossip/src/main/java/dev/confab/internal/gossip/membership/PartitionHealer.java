@@ -68,6 +68,7 @@ final class PartitionHealer {
 
     /**
      * Stops probing the address of a seed or a dead member, until a living member has it again. The dead member stays in the table.
+     * The caller leaves out the seeds that the options name.
      *
      * @return whether the address is forgotten; never one that the discovery lists or a living member has
      */

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whose turn it is to be probed: everybody once per round, each round in a new random order, as in SWIM §4.3, so that the
  * time until a peer is probed is bounded. Newcomers get a random place in the round. Also picks peers at random, from the
- * round. So the departed must stay out of it: among thousands of them, a pick would find nobody. Confined to the node loop.
+ * round. So a peer that has left is removed at once, and a dead one when the round ends: among thousands of them, a pick
+ * would find nobody. Confined to the node loop.
  */
 final class ProbeOrder {
 

@@ -74,7 +74,7 @@ record ConnectionContext(
         handshakes.ifPresent(queue -> {
             SSLEngine engine = keyMaterial().orElseThrow().clientEngine(to);
             Supplier<HandshakeQueue.Priority> priority = () -> raftPeers.priorityOfDialled(to);
-            // Two executors: the cheap first step must not make all dials count as begun.
+            // Two executors: a dial that has only made its ClientHello must not rank as a handshake that has begun.
             channel.pipeline().addLast(new ClientHelloStep(engine, queue.executor(channel, priority)));
             channel.pipeline().addLast(queue.handler(channel, engine, priority));
         });

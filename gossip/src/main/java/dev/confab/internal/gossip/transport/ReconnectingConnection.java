@@ -237,7 +237,7 @@ final class ReconnectingConnection {
                 notifyListeners(lastReason); // a seed that was down at first may be up by now, with a wrong certificate
             }
             become(ConnectionState.RECONNECTING, lastReason);
-            retryAfter((isPeerOverloaded() ? backoffAfterTimeout : backoff).nextNanos());
+            retryAfter((needsLongBackoff() ? backoffAfterTimeout : backoff).nextNanos());
             outbox.gather(pendingRequests);
             failWaiting(Kind.NOT_SENT, lastReason, dialFailure);
         }
@@ -249,7 +249,7 @@ final class ReconnectingConnection {
     }
 
     /** The very first attempt may time out while this JVM loads its TLS. Raft never pauses long: its few handshakes go first anyway. */
-    private boolean isPeerOverloaded() {
+    private boolean needsLongBackoff() {
         return hasTimedOut() && attempts > 1 && !carriesRaft();
     }
 
@@ -267,7 +267,7 @@ final class ReconnectingConnection {
         refusedAtNanos = System.nanoTime();
         if (ReleasedText.TWO_CLUSTERS.isIn(lastReason)) { // the remedy depends on this node's options
             LOG.warn(
-                    "[{}] {}; unless that address is now forgotten, status().problem() says what to do",
+                    "[{}] {}; if a node of this cluster should be there, status().problem() says what to do",
                     connectionContext.node(),
                     PeerIdentity.withoutAdvice(lastReason));
         } else {

@@ -15,14 +15,14 @@ import java.util.stream.Stream;
  * What a write must know if a wrong clock has moved the log's time ahead. Voters decide by that time, so the node that writes compares it
  * with its own clock.
  */
-final class LogTime {
+final class LogTimeChecks {
 
-    private LogTime() {}
+    private LogTimeChecks() {}
 
-    /** Refuses a schedule that is due by the log's time, although its own time is still far. */
+    /** Refuses a schedule that is already due by the log's time, but over a minute ahead of this node's clock. */
     static Optional<RuntimeException> refusal(State state, Command command, Instant now) {
         return command instanceof Command.Schedule schedule
-                        && isAhead(schedule.due(), now)
+                        && VoterClocks.isAhead(schedule.due(), now)
                         && !schedule.due().isAfter(state.time())
                 ? Optional.of(new IllegalStateException(
                         "a change for " + schedule.due() + " would take effect at once, since " + cause(state, now)
@@ -33,7 +33,7 @@ final class LogTime {
     static Optional<String> warning(State state, Command command, Instant now) {
         boolean beginsLater =
                 command instanceof Command.Schedule schedule && schedule.due().isAfter(state.time());
-        if (beginsLater || !isAhead(state.time(), now)) {
+        if (beginsLater || !VoterClocks.isAhead(state.time(), now)) {
             return Optional.empty();
         }
         return Edits.operations(command).stream()
@@ -44,10 +44,6 @@ final class LogTime {
                 .map(time -> "the temporary value stays until "
                         + seconds(state.time().plus(time)) + ", since " + cause(state, now)
                         + "; put the previous value back yourself");
-    }
-
-    private static boolean isAhead(Instant time, Instant now) {
-        return time.isAfter(now.plus(VoterClocks.TOLERANCE));
     }
 
     private static String cause(State state, Instant now) {
