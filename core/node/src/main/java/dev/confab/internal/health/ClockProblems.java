@@ -6,6 +6,7 @@ import dev.confab.internal.raft.VoterClocks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -15,9 +16,11 @@ public final class ClockProblems {
     private ClockProblems() {}
 
     public static Stream<String> of(Ledger leader, Instant logTime, Instant own) {
+        Map<PeerId, Duration> wrong = leader.wrongClocks();
+        Instant ofMajority = leader.leader().map(wrong::get).map(own::minus).orElse(own);
         return Stream.concat(
-                leader.wrongClocks().entrySet().stream().map(voter -> wrongClock(voter.getKey(), voter.getValue())),
-                logAhead(logTime, leader.timeToStamp(own)).stream());
+                wrong.entrySet().stream().map(voter -> wrongClock(voter.getKey(), voter.getValue())),
+                logAhead(logTime, ofMajority).stream());
     }
 
     private static String wrongClock(PeerId voter, Duration offset) {

@@ -8,6 +8,7 @@ import dev.confab.internal.raft.Voters;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -22,6 +23,11 @@ final class ClockProblemsTest {
         public SortedMap<PeerId, Duration> wrongClocks() {
             return wrong;
         }
+
+        @Override
+        public Optional<PeerId> leader() {
+            return Optional.of(PeerId.of("leader"));
+        }
     };
 
     @Test
@@ -33,6 +39,21 @@ final class ClockProblemsTest {
     void shouldSayUntilWhenTheLogsTimeIsAhead() {
         assertThat(ClockProblems.of(leader, NOW.plusSeconds(61), NOW))
                 .singleElement()
+                .asString()
+                .contains("until 2027-01-01T12:01:01Z");
+    }
+
+    @Test
+    void shouldNotBlameTheLogForALeaderThatIsBehind() {
+        Duration offset = Duration.ofHours(-8);
+        wrong.put(PeerId.of("leader"), offset);
+
+        assertThat(ClockProblems.of(leader, NOW, NOW.plus(offset)))
+                .singleElement()
+                .asString()
+                .contains("voter leader is 8 h behind");
+        assertThat(ClockProblems.of(leader, NOW.plusSeconds(61), NOW.plus(offset)))
+                .last()
                 .asString()
                 .contains("until 2027-01-01T12:01:01Z");
     }
