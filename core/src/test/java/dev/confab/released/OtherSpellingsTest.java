@@ -10,6 +10,7 @@ import dev.confab.ConfigSchema;
 import dev.confab.DryRun;
 import dev.confab.Rollout;
 import dev.confab.RolloutControl;
+import dev.confab.internal.node.NodeAccess;
 import dev.confab.model.ImportMode;
 import dev.confab.model.InvalidValueException;
 import dev.confab.rollout.Audience;
@@ -300,10 +301,15 @@ final class OtherSpellingsTest {
                     .paused();
         }
 
+        /** That of the released data is far ahead, so a change for the next hour by the clock would be refused. */
+        Instant logTime() {
+            return NodeAccess.CONFAB.get().node(confab).replica().state().time();
+        }
+
         CompletableFuture<?> schedule(String key, String value) {
             return confab.transaction()
                     .put(map.name(), key, value)
-                    .effectiveAt(Instant.now().plusSeconds(3600))
+                    .effectiveAt(logTime().plusSeconds(3600))
                     .commit();
         }
 

@@ -43,7 +43,7 @@ final class LogTimeChecks {
                 .min(Comparator.naturalOrder())
                 .map(time -> "the temporary value stays until "
                         + seconds(state.time().plus(time)) + ", since " + cause(state, now)
-                        + "; put the previous value back yourself");
+                        + "; unless this clock is the wrong one, put the previous value back yourself");
     }
 
     private static String cause(State state, Instant now) {
