@@ -75,7 +75,12 @@ final class Agent implements BeanContainer, AutoCloseable {
     /** Updates the files now and after each change. */
     void follow() {
         Watch watch = Watch.namespace().mode(Delivery.LATEST).on(thread);
-        Listener listener = event -> updateAndSetTimer();
+        Listener listener = event -> {
+            if (view.present()
+                    != rendered) { // one commit reaches several listeners, and a second update would wait out the pause
+                updateAndSetTimer();
+            }
+        };
         layers.listen(watch.withPresent(), listener);
         for (String layer : layers.namespaces()) {
             // Also the layer itself: a file that leaves out a higher layer takes what that one hides.
