@@ -2,6 +2,7 @@ package dev.confab.internal.gossip;
 
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.transport.ConnectionFailures;
 import dev.confab.internal.gossip.transport.ConnectionState;
 import java.util.List;
 import java.util.Random;
@@ -41,7 +42,7 @@ final class VoterProbes {
     }
 
     private boolean missesLinks() {
-        Set<Address> unreached = messenger.transport().unreached();
+        Set<Address> unreached = ConnectionFailures.unreachedBy(messenger.transport());
         return !unreached.isEmpty() && membership.peers().stream().anyMatch(peer -> unreached.contains(peer.address()));
     }
 

@@ -33,7 +33,9 @@ public final class ClockProblems {
         return VoterClocks.isAhead(logTime, now)
                 ? Optional.of(
                         "the log's time is ahead of the voters' clocks until " + logTime.truncatedTo(ChronoUnit.SECONDS)
-                                + ", because a clock is or was wrong. Until then no temporary value ends, and no change can be scheduled for an earlier time")
+                                + ", because a clock is or was wrong. Changes that were scheduled before then have taken effect. Until then no temporary value ends,"
+                                + " no change can be scheduled for an earlier time, and a rollback must name a revision or a label instead of a time;"
+                                + " a restart or restore does not end this")
                 : Optional.empty();
     }
 

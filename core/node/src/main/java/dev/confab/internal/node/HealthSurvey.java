@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.transport.ConnectionFailures;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterSurvey;
 import dev.confab.runtime.ClusterReport;
@@ -51,7 +52,7 @@ final class HealthSurvey {
 
     /** Thread-safe. */
     private HealthAnswer.Links links() {
-        Set<Address> addresses = context.transport().unreached();
+        Set<Address> addresses = ConnectionFailures.unreachedBy(context.transport());
         List<String> unreached = context.gossip().peers().stream()
                 .filter(peer -> addresses.contains(peer.address()))
                 .map(peer -> peer.id().name())

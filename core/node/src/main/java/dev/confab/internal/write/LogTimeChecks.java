@@ -24,9 +24,11 @@ final class LogTimeChecks {
         return command instanceof Command.Schedule schedule
                         && VoterClocks.isAhead(schedule.due(), now)
                         && !schedule.due().isAfter(state.time())
-                ? Optional.of(new IllegalStateException(
-                        "a change for " + schedule.due() + " would take effect at once, since " + cause(state, now)
-                                + "; nothing was written. Write it when it is due, and see confab status"))
+                ? Optional.of(
+                        new IllegalStateException(
+                                "a change for " + schedule.due() + " would take effect at once, since "
+                                        + cause(state, now)
+                                        + "; nothing was written. Write it without a time when it is due, or choose a time after the log's"))
                 : Optional.empty();
     }
 
@@ -41,9 +43,10 @@ final class LogTimeChecks {
                         ? Stream.ofNullable(put.expiresAfter())
                         : Stream.<Duration>empty())
                 .min(Comparator.naturalOrder())
-                .map(time -> "the temporary value stays until "
-                        + seconds(state.time().plus(time)) + ", since " + cause(state, now)
-                        + "; unless this clock is the wrong one, put the previous value back yourself");
+                .map(
+                        time -> "the temporary value stays until "
+                                + seconds(state.time().plus(time)) + ", since " + cause(state, now)
+                                + "; unless this clock is the wrong one, put the previous value back or remove the key yourself");
     }
 
     private static String cause(State state, Instant now) {

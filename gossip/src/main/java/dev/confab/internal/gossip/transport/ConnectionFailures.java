@@ -81,6 +81,11 @@ public final class ConnectionFailures {
         return texts;
     }
 
+    /** As {@link #unreached()}; empty for a transport whose connections cannot fail. */
+    public static Set<Address> unreachedBy(Transport transport) {
+        return transport.failures().map(ConnectionFailures::unreached).orElse(Set.of());
+    }
+
     /** The addresses that this node has dialled in vain for {@link #LINK_PATIENCE}, without those that {@link #ofPeers} names. */
     public synchronized Set<Address> unreached() {
         return failedDials.peers();

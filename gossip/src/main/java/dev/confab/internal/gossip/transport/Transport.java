@@ -77,11 +77,6 @@ public interface Transport extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** The addresses that this node keeps dialling in vain. */
-    default Set<Address> unreached() {
-        return failures().map(ConnectionFailures::unreached).orElse(Set.of());
-    }
-
     /** This node's present key and certificates; empty without TLS. */
     default Optional<NodeCertificates> certificates() {
         return Optional.empty();
