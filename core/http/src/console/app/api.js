@@ -36,9 +36,10 @@ let hasMissed = false;
 
 /** A refusal by the API; of the type `lost` if no answer of it has arrived. */
 export class Problem extends Error {
-    /** @param {string} type @param {string} detail */
-    constructor(type, detail) {
+    /** @param {string} type @param {string} detail @param {number} [changedAt] in a conflict with a namespace, the revision of its change */
+    constructor(type, detail, changedAt) {
         super(detail);
+        this.changedAt = changedAt;
         this.type = type;
     }
 
@@ -50,6 +51,7 @@ export class Problem extends Error {
             isGrant
                 ? `${json.principal} needs ${json.right} on ${json.namespace === '*' ? 'everything' : json.namespace}; ask an administrator.`
                 : json.detail,
+            json.key ? undefined : json.actual,
         );
     }
 

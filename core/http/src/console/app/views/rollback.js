@@ -45,14 +45,19 @@ function Preview({ ns, action, path, query, body }) {
     const [reason, setReason] = useWork(useRef(location.hash).current, `the reason for a rollback of ${ns}`, '');
     const [progress, report] = useState('');
     // The preview follows changes, but one that comes while the user types must not be undone unseen.
-    const seen = useRef(tried.data?.position);
-    seen.current ??= tried.data?.position;
+    const seen = useRef(tried.data);
+    // A conflict can arrive before the preview that shows its cause.
+    const conflictRevision = useRef(0);
+    if (!seen.current || seen.current.revision < conflictRevision.current) {
+        seen.current = tried.data;
+    }
     async function onSubmit() {
         const changed = tried.data?.differences.filter((each) => !isEmpty(each)).map(({ namespace }) => namespace) ?? [];
         const [namespace = ns, ...others] = changed;
-        const write = { ...request, path, query: { ...request.query, withRollouts: true }, ifMatch: seen.current };
+        const write = { ...request, path, query: { ...request.query, withRollouts: true }, ifMatch: seen.current?.position };
         const { revision } = await save({ ...write, namespace, reason }, report).catch((error) => {
             seen.current = undefined;
+            conflictRevision.current = error.changedAt ?? 0;
             throw Problem.is(error, 'conflict', 'precondition-failed')
                 ? new Error('Somebody has changed values or rollouts meanwhile. Check the preview, and try again.')
                 : error;
