@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A reload command that finds no program leaves a pending restart, until the program has the file. */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "its reload commands need a POSIX shell")
 @Tag("slow")
 final class NotRunningTest {
     private static final String A = AgentBench.NAMESPACE + ":a";
