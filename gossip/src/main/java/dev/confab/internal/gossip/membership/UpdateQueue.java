@@ -1,5 +1,6 @@
 package dev.confab.internal.gossip.membership;
 
+import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,7 +51,7 @@ final class UpdateQueue {
         return items.size() > LOOKS_MAX;
     }
 
-    /** Returns what fits into that many bytes, and counts it as told; what has been told {@code toldMax} times is dropped. */
+    /** Returns what fits into that many bytes, and counts it as told; what has been told often enough is dropped. */
     List<Update> take(int bytesMax, int toldMax) {
         List<Item> taken = new ArrayList<>();
         int left = bytesMax;
@@ -68,9 +69,14 @@ final class UpdateQueue {
 
     private void tellAgain(Item item, int toldMax) {
         remove(item);
-        if (item.told() + 1 < toldMax) {
+        if (item.told() + 1 < toldMax * weight(item.update())) {
             put(new Item(item.update(), item.bytes(), item.told() + 1, item.number()));
         }
+    }
+
+    /** A node that misses a goodbye goes on to accuse the member of having vanished, so a goodbye is told twice as often. */
+    private static int weight(Update update) {
+        return update.member().state() == MemberState.LEFT ? 2 : 1;
     }
 
     private void put(Item item) {
