@@ -112,9 +112,12 @@ public final class Rollback {
         return this;
     }
 
-    /** Back to that moment, by the time that is written into each commit. */
+    /**
+     * Back to that moment, by the time that is written into each commit. If a wrong clock has dated the commits after it ahead, {@link
+     * #preview} and {@link #commit} throw an {@code IllegalStateException}.
+     */
     public Rollback to(Instant time) {
-        past = name -> node.history().revisionAt(name, time);
+        past = name -> node.revisionAt(name, time);
         return this;
     }
 

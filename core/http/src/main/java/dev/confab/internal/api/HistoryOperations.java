@@ -170,7 +170,7 @@ final class HistoryOperations {
         if (moment.matches("\\d{1,18}")) {
             return Long.parseLong(moment);
         } else if (moment.matches("\\d{4}-\\d{2}-\\d{2}T.*:.*")) {
-            return call.node().history().revisionAt(namespace, Query.time("a moment", moment));
+            return call.node().revisionAt(namespace, Query.time("a moment", moment));
         }
         Map<String, Long> labels = call.confab().map(namespace).labels();
         return Optional.ofNullable(labels.get(moment))

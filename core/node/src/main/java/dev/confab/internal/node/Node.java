@@ -38,6 +38,7 @@ import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.internal.write.ApplicationCalls;
 import dev.confab.internal.write.BackupNotices;
 import dev.confab.internal.write.CheckedWrites;
+import dev.confab.internal.write.LogTimeChecks;
 import dev.confab.internal.write.Requester;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.ClosedException;
@@ -400,6 +401,12 @@ public final class Node implements AutoCloseable {
     public Duration wallTimeSince(Instant time) {
         Duration elapsed = Duration.between(time, clock.instant());
         return elapsed.isNegative() ? Duration.ZERO : elapsed;
+    }
+
+    /** The revision at a time that somebody read from a clock; see {@link LogTimeChecks#revisionAt}. */
+    public long revisionAt(String namespace, Instant time) {
+        return LogTimeChecks.revisionAt(
+                replica().state().time(), time, clock.instant(), at -> history().revisionAt(namespace, at));
     }
 
     /** A clock that never goes back, for parts that are stepped from outside this one. */

@@ -9,13 +9,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
  * What a write must know if a wrong clock has moved the log's time ahead. Voters decide by that time, so the node that writes compares it
  * with its own clock.
  */
-final class LogTimeChecks {
+public final class LogTimeChecks {
 
     private LogTimeChecks() {}
 
@@ -27,7 +28,7 @@ final class LogTimeChecks {
                 ? Optional.of(
                         new IllegalStateException(
                                 "a change for " + schedule.due() + " would take effect at once, since "
-                                        + cause(state, now)
+                                        + cause(state.time(), now)
                                         + "; nothing was written. Write it without a time when it is due, or choose a time after the log's"))
                 : Optional.empty();
     }
@@ -45,12 +46,31 @@ final class LogTimeChecks {
                 .min(Comparator.naturalOrder())
                 .map(
                         time -> "the temporary value stays until "
-                                + seconds(state.time().plus(time)) + ", since " + cause(state, now)
+                                + seconds(state.time().plus(time)) + ", since " + cause(state.time(), now)
                                 + "; unless this clock is the wrong one, put the previous value back or remove the key yourself");
     }
 
-    private static String cause(State state, Instant now) {
-        return "the log's time is " + seconds(state.time()) + " already, while this node's clock shows " + seconds(now);
+    /**
+     * Returns the revision at that time. Commits that are dated ahead may have been made before or after it, so a time that only such
+     * commits follow is refused.
+     *
+     * @param history gives the last revision that is dated at or before a time
+     * @throws IllegalStateException if the revision is not known for that reason
+     */
+    public static long revisionAt(Instant logTime, Instant time, Instant now, ToLongFunction<Instant> history) {
+        long revision = history.applyAsLong(time);
+        if (VoterClocks.isAhead(logTime, now)
+                && !VoterClocks.isAhead(time, now)
+                && revision == history.applyAsLong(now.plus(VoterClocks.TOLERANCE))) {
+            throw new IllegalStateException("it is not known which commits after revision " + revision
+                    + " were made before " + seconds(time) + ", since " + cause(logTime, now)
+                    + "; look at the history, and name a revision or a label instead of a time");
+        }
+        return revision;
+    }
+
+    private static String cause(Instant logTime, Instant now) {
+        return "the log's time is " + seconds(logTime) + " already, while this node's clock shows " + seconds(now);
     }
 
     private static Instant seconds(Instant time) {

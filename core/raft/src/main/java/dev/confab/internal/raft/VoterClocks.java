@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class VoterClocks {
 
     /** How far a clock may differ from the majority's before it counts as wrong. */
-    private static final Duration TOLERANCE = Duration.ofMinutes(1);
+    public static final Duration TOLERANCE = Duration.ofMinutes(1);
 
     private static final String SUBJECT = "raft.clock";
     private static final Duration INTERVAL = Duration.ofSeconds(10);
