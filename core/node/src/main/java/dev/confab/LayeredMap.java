@@ -1,5 +1,6 @@
 package dev.confab;
 
+import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
@@ -21,7 +22,7 @@ import java.util.SortedMap;
 public final class LayeredMap extends ConfigView {
 
     /** The lowest layer of {@link Confab#layered}. */
-    public static final String GLOBAL = "global";
+    public static final String GLOBAL = LayerList.GLOBAL;
 
     private final LayeredView view;
 
@@ -39,6 +40,28 @@ public final class LayeredMap extends ConfigView {
         }
         namespaces.forEach(ConfigView::requireNamespace);
         return new LayeredMap(node, new Layers(List.of(), namespaces));
+    }
+
+    /**
+     * Returns a map that also reads other namespaces, such as those that several applications share. It has the overrides of this one.
+     *
+     * <p>The arguments are the whole list, highest first: it begins with this map's highest namespace, and has that one's parents
+     * and {@link #GLOBAL} in their usual order. An added name brings no parents.
+     *
+     * @throws IllegalArgumentException if the list is not like that, has a name twice, or has more than 16
+     */
+    public LayeredMap withLayers(String... namespaces) {
+        return withLayers(List.of(namespaces));
+    }
+
+    /** As {@link #withLayers(String...)}. */
+    public LayeredMap withLayers(List<String> namespaces) {
+        List<String> checked = LayerList.require("the layers", namespaces().get(0), namespaces);
+        Layers all = new Layers(layers.overrides(), checked);
+        if (!all.overrides().isEmpty()) {
+            node.overrideLog().add(all);
+        }
+        return new LayeredMap(node, all);
     }
 
     /**

@@ -44,7 +44,7 @@ public final class Layers {
             Set.of("supervision"),
             Set.of("concurrent", "gossip.wire", "journal", "schema"),
             Set.of("gossip.broadcast", "gossip.membership", "gossip.transport", "state", "validation"),
-            Set.of("http", "json", "seal"),
+            Set.of("http", "json", "layers", "seal"),
             Set.of("format", "gossip", "raft", "replica", "token"),
             Set.of("directory", "history", "watch"),
             Set.of("backup", "settings", "source"),
@@ -64,9 +64,9 @@ public final class Layers {
     /** Programs that use Confab, and the internals that they may name: benchmarks measure some, the command line is a client of the API's operations, and seals for them. */
     private static final Map<String, Set<String>> PROGRAMS = Map.of(
             "dev.confab.cli",
-            Set.of("api", "backup", "directory", "format", "http", "json", "options", "text", "write"),
+            Set.of("api", "backup", "directory", "format", "http", "json", "layers", "options", "text", "write"),
             "dev.confab.cli.migrate",
-            Set.of("api", "directory", "format", "json", "state", "text"),
+            Set.of("api", "directory", "format", "json", "layers", "state", "text"),
             "dev.confab.cli.types",
             Set.of("api", "format", "schema", "state", "text", "write"),
             "dev.confab.cli.agent",
@@ -74,6 +74,7 @@ public final class Layers {
                     "disk",
                     "format",
                     "json",
+                    "layers",
                     "local",
                     "node",
                     "options",

@@ -1,5 +1,6 @@
 package dev.confab.internal.replica;
 
+import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
@@ -19,7 +20,7 @@ import java.util.Set;
 public record Layers(List<LocalLayer> overrides, List<String> namespaces) {
 
     /** How many namespaces may lie over each other. */
-    public static final int NAMESPACES_MAX = 16;
+    public static final int NAMESPACES_MAX = LayerList.NAMES_MAX;
 
     /** The name of the layers that the process overrides. */
     public static final String OVERRIDES = "overrides";
