@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Finds out on which nodes some keys are hidden, by one question to each node. Confined to the node loop. */
+/** Finds out on which nodes some keys are hidden, or override a sealed value, by one question to each node. Confined to the node loop. */
 public final class HidingSurvey {
 
     /** The length of all keys of one question. Further keys are not examined. */
@@ -32,8 +32,12 @@ public final class HidingSurvey {
 
     public record HiddenKey(String namespace, String key, Hider by) {}
 
-    /** The answer that all those nodes gave. As a rule, the nodes of one application give the same. */
-    public record Finding(List<HiddenKey> keys, Set<String> nodes) {}
+    /**
+     * The answer that all those nodes gave. As a rule, the nodes of one application give the same.
+     *
+     * @param overSealed the plaintext keys that override a sealed value, each with that value's layer
+     */
+    public record Finding(List<HiddenKey> keys, List<HiddenKey> overSealed, Set<String> nodes) {}
 
     /** The answers, and the sorted names of the nodes whose release does not know the question. */
     public record Result(List<Finding> findings, List<String> outdated) {}
@@ -91,8 +95,7 @@ public final class HidingSurvey {
                         context.gossip().applications(),
                         SUBJECT,
                         question,
-                        (node, answer) -> byAnswer.computeIfAbsent(
-                                        ByteBuffer.wrap(answer), first -> new Finding(decode(answer), new HashSet<>()))
+                        (node, answer) -> byAnswer.computeIfAbsent(ByteBuffer.wrap(answer), first -> decode(answer))
                                 .nodes()
                                 .add(node.name()))
                 .thenApply(outdated -> new Result(
@@ -103,23 +106,33 @@ public final class HidingSurvey {
     /** Sorted, so that nodes which hide the same give the same bytes. */
     private static byte[] answer(ReadPath reads, List<Keys> asked) {
         List<HiddenKey> hidden = new ArrayList<>();
+        List<HiddenKey> overSealed = new ArrayList<>();
         for (Keys keys : asked) {
-            new TreeMap<>(HiddenKeys.of(reads, keys.namespace(), keys.names()))
-                    .forEach((key, by) -> hidden.add(new HiddenKey(keys.namespace(), key, by)));
+            Map<String, Hider> hiders = new TreeMap<>(HiddenKeys.of(reads, keys.namespace(), keys.names()));
+            Map<String, Hider> sealed = new TreeMap<>(SealedBelow.of(reads, keys.namespace(), keys.names()));
+            sealed.keySet().removeAll(hiders.keySet());
+            hiders.forEach((key, by) -> hidden.add(new HiddenKey(keys.namespace(), key, by)));
+            sealed.forEach((key, layer) -> overSealed.add(new HiddenKey(keys.namespace(), key, layer)));
         }
         return WireWriter.create()
-                .writeList(
-                        hidden,
-                        (writer, one) -> writer.writeString(one.namespace())
-                                .writeString(one.key())
-                                .writeString(one.by().kind().name())
-                                .writeString(one.by().name()))
+                .writeList(hidden, HidingSurvey::write)
+                .writeList(overSealed, HidingSurvey::write)
                 .toBytes();
     }
 
-    private static List<HiddenKey> decode(byte[] answer) {
+    private static void write(WireWriter writer, HiddenKey one) {
+        writer.writeString(one.namespace())
+                .writeString(one.key())
+                .writeString(one.by().kind().name())
+                .writeString(one.by().name());
+    }
+
+    private static Finding decode(byte[] answer) {
         WireReader reader = WireReader.of(answer);
-        int max = answer.length;
+        return new Finding(readKeys(reader, answer.length), readKeys(reader, answer.length), new HashSet<>());
+    }
+
+    private static List<HiddenKey> readKeys(WireReader reader, int max) {
         return reader.readList(
                 max,
                 () -> new HiddenKey(
