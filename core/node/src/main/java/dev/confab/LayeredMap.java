@@ -46,7 +46,8 @@ public final class LayeredMap extends ConfigView {
      * Returns a map that also reads other namespaces, such as those that several applications share. It has the overrides of this one.
      *
      * <p>The arguments are the whole list, highest first: it begins with this map's highest namespace, and has that one's parents
-     * and {@link #GLOBAL} in their usual order. An added name brings no parents.
+     * and {@link #GLOBAL} in their usual order. An added name brings no parents. If one never had a key, the node logs a warning,
+     * and has a {@linkplain Status#problem problem} until it gets one; a node in memory does neither.
      *
      * @throws IllegalArgumentException if the list is not like that, has a name twice, or has more than 16
      */
@@ -61,7 +62,7 @@ public final class LayeredMap extends ConfigView {
         if (!all.overrides().isEmpty()) {
             node.overrideLog().add(all);
         }
-        return new LayeredMap(node, all);
+        return derived(all);
     }
 
     /**
@@ -70,7 +71,13 @@ public final class LayeredMap extends ConfigView {
      */
     public LayeredMap overriddenBy(Overrides overrides) {
         node.overrideLog().add(new Layers(List.of(overrides.layer()), layers.namespaces()));
-        return new LayeredMap(node, layers.under(overrides.layer()));
+        return derived(layers.under(overrides.layer()));
+    }
+
+    private LayeredMap derived(Layers other) {
+        LayeredMap map = new LayeredMap(node, other);
+        node.missingLayers().checkAdded(map.view);
+        return map;
     }
 
     /** The namespaces, the highest first. */

@@ -85,6 +85,7 @@ public final class Node implements AutoCloseable {
     private final ClusterView cluster;
     private final NodeHealth nodeHealth;
     private final Liveness liveness;
+    private final MissingLayers missingLayers;
     private final NodeProblems problems;
     private final LeaderChanges leaderChanges;
     private final RolloutAborts rolloutAborts;
@@ -135,8 +136,16 @@ public final class Node implements AutoCloseable {
                 network.contacts,
                 new LeaderReachability(context, cluster::isVoter, cluster::leader, writing.writer, System::nanoTime));
         this.liveness = new Liveness(threads.supervisor(), nodeHealth::mayHaveOnlyCopy, random, System::nanoTime);
+        this.missingLayers = new MissingLayers(context, nodeHealth, permissions, writing.writer, System::nanoTime);
         this.problems = new NodeProblems(
-                context, local, agreement.lifecycle, rollouts, permissions, nodeHealth, agreement.backups);
+                context,
+                local,
+                agreement.lifecycle,
+                rollouts,
+                permissions,
+                nodeHealth,
+                agreement.backups,
+                missingLayers);
         this.leaderChanges = new LeaderChanges(network.route::leader);
         this.rolloutAborts = new RolloutAborts(() -> readiness.isReady() && nodeHealth.isLive());
         local.replica().observe(rolloutAborts);
@@ -151,6 +160,7 @@ public final class Node implements AutoCloseable {
         this.parts = List.of(
                 network.gossip,
                 nodeHealth,
+                missingLayers,
                 leaderChanges,
                 rolloutAborts,
                 reads,
@@ -344,6 +354,10 @@ public final class Node implements AutoCloseable {
 
     public OverrideLog overrideLog() {
         return overrideLog;
+    }
+
+    public MissingLayers missingLayers() {
+        return missingLayers;
     }
 
     /** What can be asked of all nodes. */

@@ -22,9 +22,10 @@ record NodeProblems(
         NodeRollouts rollouts,
         Permissions permissions,
         NodeHealth health,
-        NodeBackups backups) {
+        NodeBackups backups,
+        MissingLayers layers) {
 
-    /** A permanent failure, a rejection by peers, a shortage or stall, a missing vote, the disk, a blocked callback or a rollout; and sealed values and backups. */
+    /** A permanent failure, a rejection by peers, a shortage or stall, a missing vote, the disk, a blocked callback or a rollout; and sealed values, layers and backups. */
     Optional<String> ofThisNode() {
         return withLasting(failure());
     }
@@ -45,9 +46,9 @@ record NodeProblems(
         return withLasting(failure().or(health::clusterProblem).or(permissions::problem));
     }
 
-    /** Undecryptable values and failing backups may last, so they neither hide another problem nor are hidden by one. */
+    /** Undecryptable values, missing layers and failing backups may last, so they neither hide another problem nor are hidden by one. */
     private Optional<String> withLasting(Optional<String> other) {
-        return Stream.of(other, local.view().problem(), backups.problem(), ofLeader())
+        return Stream.of(other, local.view().problem(), layers.problem(), backups.problem(), ofLeader())
                 .flatMap(Optional::stream)
                 .reduce((first, next) -> first + "; " + next);
     }

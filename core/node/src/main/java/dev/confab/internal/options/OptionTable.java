@@ -21,6 +21,10 @@ public final class OptionTable {
                     .forApplications()
                     .is(
                             "Namespace of the application, such as prod/acme/orders; it is read over prod/acme, prod and global. Without one no node starts."),
+            Option.of(LayerOptions.LAYERS, TEXTS)
+                    .forApplications()
+                    .is(
+                            "All layers of the application, highest first, if it also reads shared namespaces: confab.namespace, its parents and global in their usual order, with the shared ones among them. At most 16."),
             Option.of("cluster=confab", String.class, ConfabOptions.Builder::cluster)
                     .is("Name of the cluster. Nodes of clusters with other names are turned away."),
             Option.of("node", String.class, ConfabOptions.Builder::node)

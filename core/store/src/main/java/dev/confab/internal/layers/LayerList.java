@@ -99,7 +99,8 @@ public final class LayerList {
             if (!list.contains(parent)) {
                 // A parent loses to the added layers below its path, and beats the others.
                 int at = list.indexOf(usual.get(i - 1)) + 1;
-                while (at < list.size() && (parent.equals(GLOBAL) || list.get(at).startsWith(parent + "/"))) {
+                while (at < list.size()
+                        && (parent.equals(GLOBAL) || list.get(at).startsWith(parent + "/"))) {
                     at++;
                 }
                 list.add(at, parent);

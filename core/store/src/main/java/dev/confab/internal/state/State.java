@@ -88,6 +88,11 @@ public final class State {
         return namespace == null ? Namespace.EMPTY : namespace;
     }
 
+    /** Whether that namespace has or had a key; candidates do not count. A bundle knows only those that have one. */
+    public boolean hasHadKeys(String name) {
+        return stable.namespaces.get(name) != null;
+    }
+
     /** Returns the rules for values of that namespace; none where nobody wrote any, and for the system's own. */
     public Schema schemaOf(String namespace) {
         return SystemNamespaces.isReserved(namespace)

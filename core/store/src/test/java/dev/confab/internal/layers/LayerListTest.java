@@ -26,10 +26,7 @@ class LayerListTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             p/o/s | p/kafka,defaults      | begin with the namespace p/o/s    | p/o/s,p/o,p/kafka,p,defaults,global
             p/o   | global,p,p/kafka,p/o  | begin with the namespace p/o      | p/o,p/kafka,p,global
             p/o   | p/o,a,p,a,global      | have each name once               | p/o,a,p,global
@@ -54,7 +51,8 @@ class LayerListTest {
             try {
                 LayerList.require("layers", "p/o/s", given);
             } catch (IllegalArgumentException e) {
-                List<String> suggested = List.of(e.getMessage().split(CORRECT)[1].split(","));
+                List<String> suggested =
+                        List.of(e.getMessage().split(CORRECT)[1].split(","));
                 assertThat(LayerList.require("layers", "p/o/s", suggested)).containsAll(given);
             }
         }

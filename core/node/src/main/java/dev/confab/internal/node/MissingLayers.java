@@ -1,0 +1,211 @@
+package dev.confab.internal.node;
+
+import dev.confab.access.AccessMode;
+import dev.confab.internal.gossip.Steppable;
+import dev.confab.internal.health.NodeHealth;
+import dev.confab.internal.layers.LayerList;
+import dev.confab.internal.layers.SimilarNames;
+import dev.confab.internal.permissions.Permissions;
+import dev.confab.internal.replica.LayeredView;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.access.Caller;
+import dev.confab.internal.state.access.Grants;
+import dev.confab.internal.text.Log;
+import dev.confab.internal.text.NameList;
+import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.write.Writer;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongSupplier;
+
+/**
+ * Finds the layers of this node's applications that never had a key, and so may be mistyped. Each gets one warning, and an added layer
+ * is a problem until it has a key. A copy on disk or a bundle may lack a layer, so nothing is said before the cluster has confirmed the
+ * view. A node in memory says nothing: tests give it only the values that they need. Thread-safe.
+ */
+public final class MissingLayers implements Steppable {
+
+    /** A program that makes layers for each tenant must not fill the log. */
+    static final int WARNINGS_MAX = 32;
+
+    /** The usual top layer for sealed values. It may well stay empty, so its parent is checked in its place. */
+    private static final String SECRETS = "/secrets";
+
+    private static final Duration SYNC_MAX = Duration.ofSeconds(2);
+    private static final Log LOG = Log.of(MissingLayers.class);
+
+    private final NodeContext context;
+    private final NodeHealth health;
+    private final Permissions permissions;
+    private final Writer writer;
+    private final LongSupplier nanoTime;
+    private final long startNanos;
+    private final Map<LayeredView, List<String>> addedLayers = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Set<String> suspected = new HashSet<>(); // guarded by itself
+    private final Queue<Suspect> unchecked = new ConcurrentLinkedQueue<>();
+    private volatile boolean hasSynced;
+
+    /** A name among those layers, the first of which is the application's namespace. */
+    private record Suspect(String name, List<String> layers) {
+
+        boolean isNamespace() {
+            return name.equals(layers.get(0));
+        }
+
+        boolean isMissingIn(State state) {
+            return !state.hasHadKeys(name)
+                    && !(isNamespace()
+                            && name.endsWith(SECRETS)
+                            && state.hasHadKeys(name.substring(0, name.length() - SECRETS.length())));
+        }
+    }
+
+    MissingLayers(
+            NodeContext context, NodeHealth health, Permissions permissions, Writer writer, LongSupplier nanoTime) {
+        this.context = context;
+        this.health = health;
+        this.permissions = permissions;
+        this.writer = writer;
+        this.nanoTime = nanoTime;
+        this.startNanos = nanoTime.getAsLong();
+    }
+
+    /** Checks the added layers of that view, for as long as somebody refers to it. */
+    public void checkAdded(LayeredView view) {
+        List<String> layers = view.layers().namespaces();
+        List<String> added = LayerList.added(layers);
+        if (!added.isEmpty() && !isInMemory()) {
+            addedLayers.put(view, added);
+            added.forEach(name -> check(new Suspect(name, layers)));
+        }
+    }
+
+    /** Checks the first of an application's layers, once. */
+    public void checkNamespace(List<String> layers) {
+        if (!isInMemory()) {
+            check(new Suspect(layers.get(0), layers));
+        }
+    }
+
+    private boolean isInMemory() {
+        return context.options().listen() == null;
+    }
+
+    private void check(Suspect suspect) {
+        if (suspect.isMissingIn(context.replica().state())) {
+            synchronized (suspected) {
+                if (suspected.size() < WARNINGS_MAX && suspected.add(suspect.name())) {
+                    unchecked.add(suspect);
+                }
+            }
+        }
+        if (isDue()) {
+            warn();
+        }
+    }
+
+    /**
+     * Logs the warnings before an application goes on, since its start may fail on a missing key. Only if there may be one, it blocks for
+     * up to two seconds to ask the leader. Without an answer they come later.
+     */
+    public void awaitWarnings() {
+        unchecked.removeIf(suspect -> !suspect.isMissingIn(context.replica().state()));
+        if (!unchecked.isEmpty() && context.readiness().isReady() && !isConfirmed()) {
+            writer.sync(SYNC_MAX)
+                    .thenRun(() -> hasSynced = true)
+                    .exceptionally(failure -> null)
+                    .join();
+        }
+        if (isConfirmed()) {
+            warn();
+        }
+    }
+
+    /** Names no similar namespace: other tenants may see the problem. */
+    Optional<String> problem() {
+        if (addedLayers.isEmpty() || !isConfirmed()) {
+            return Optional.empty();
+        }
+        State state = context.replica().state();
+        SortedSet<String> missing = new TreeSet<>();
+        addedLayers.forEach((view, added) -> missing.addAll(added));
+        missing.removeIf(state::hasHadKeys);
+        return missing.isEmpty() ? Optional.empty() : Optional.of(describe(List.copyOf(missing)));
+    }
+
+    /** Says what is wrong with those added layers, and what to do. */
+    public static String describe(List<String> missing) {
+        return missing.size() == 1
+                ? "the added layer " + missing.get(0) + " never had a key; check its name, or put one"
+                : "the added layers " + NameList.of(missing) + " never had a key; check their names, or put keys";
+    }
+
+    /** Whether the replica has all that was written before this node started. A view that is merely live may be older. */
+    private boolean isConfirmed() {
+        boolean isYoungerThanNode = health.viewAge()
+                .filter(age -> age.toNanos() <= nanoTime.getAsLong() - startNanos)
+                .isPresent();
+        return context.readiness().isReady() && (hasSynced || isYoungerThanNode);
+    }
+
+    private boolean isDue() {
+        return !unchecked.isEmpty() && isConfirmed();
+    }
+
+    private synchronized void warn() {
+        for (Suspect suspect = unchecked.poll(); suspect != null; suspect = unchecked.poll()) {
+            State state = context.replica().state();
+            if (suspect.isMissingIn(state)) {
+                warn(suspect, state);
+            }
+        }
+    }
+
+    private void warn(Suspect suspect, State state) {
+        List<String> names = state.namespaceNames().stream()
+                .filter(name -> !SystemNamespaces.isReserved(name))
+                .toList();
+        if (names.isEmpty() && suspect.isNamespace()) {
+            LOG.info("[{}] the cluster has no values yet", context.options().node());
+            return;
+        }
+        Grants grants = Grants.of(state);
+        boolean isEnforced = grants.mode() == AccessMode.ENFORCING;
+        Caller self = permissions.self();
+        List<String> similar = SimilarNames.to(
+                suspect.name(),
+                names.stream()
+                        .filter(name -> !suspect.layers().contains(name) && (!isEnforced || grants.mayRead(self, name)))
+                        .toList());
+        LOG.warn(
+                "[{}] the {} {} never had a key{}; check its name, or put one",
+                context.options().node(),
+                suspect.isNamespace() ? "namespace" : "added layer",
+                suspect.name(),
+                similar.isEmpty() ? "" : " (did you mean " + String.join(" or ", similar) + "?)");
+    }
+
+    /** On the loop, which runs when a view is confirmed. */
+    @Override
+    public void onTick() {
+        if (isDue()) {
+            context.threads().checks().execute(this::warn);
+        }
+    }
+
+    @Override
+    public long nanosUntilDue() {
+        return NEVER;
+    }
+}

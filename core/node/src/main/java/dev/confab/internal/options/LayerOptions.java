@@ -1,0 +1,43 @@
+package dev.confab.internal.options;
+
+import dev.confab.Confab;
+import dev.confab.LayeredMap;
+import dev.confab.internal.layers.LayerList;
+import dev.confab.internal.node.NodeAccess;
+import java.util.List;
+
+/**
+ * What an application reads: {@code confab.namespace} and {@code confab.layers}. Immutable.
+ *
+ * @param path the segments of the namespace
+ * @param layers empty for the namespace's usual ones
+ */
+public record LayerOptions(List<String> path, List<String> layers) {
+
+    public static final String LAYERS = "layers";
+
+    /**
+     * Call it before the node starts, so that a wrong list joins no cluster.
+     *
+     * @param spelling how the user has named the list
+     * @throws IllegalArgumentException if the list does not fit the namespace
+     */
+    public static LayerOptions read(OptionSource source, List<String> path, String spelling) {
+        List<String> layers = source.findList(LAYERS).orElse(List.of());
+        return new LayerOptions(
+                path, layers.isEmpty() ? layers : LayerList.require(spelling, String.join("/", path), layers));
+    }
+
+    /** For a framework, which ignores a slash at the end of the namespace. */
+    public static LayerOptions read(OptionSource source, String namespace) {
+        return read(source, List.of(namespace.split("/")), source.spelling(LAYERS));
+    }
+
+    /** Returns the layers on that node, which warns if the namespace or an added layer never had a key. */
+    public LayeredMap open(Confab confab) {
+        LayeredMap usual = confab.layered(path.toArray(String[]::new));
+        LayeredMap all = layers.isEmpty() ? usual : usual.withLayers(layers);
+        NodeAccess.CONFAB.get().node(confab).missingLayers().checkNamespace(all.namespaces());
+        return all;
+    }
+}

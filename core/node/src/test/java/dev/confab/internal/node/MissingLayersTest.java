@@ -1,0 +1,169 @@
+package dev.confab.internal.node;
+
+import static dev.confab.testing.TestCluster.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.Confab;
+import dev.confab.LayeredMap;
+import dev.confab.Overrides;
+import dev.confab.internal.options.LayerOptions;
+import dev.confab.testing.LogCapture;
+import dev.confab.testing.TestAuthority;
+import dev.confab.testing.TestCluster;
+import java.lang.ref.Reference;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+final class MissingLayersTest {
+
+    private static final String MISSING = "never had a key";
+
+    private final LogCapture log = new LogCapture();
+
+    @TempDir
+    private Path home;
+
+    @AfterEach
+    void close() {
+        log.close();
+    }
+
+    @Test
+    void shouldWarnOnceAndHaveAProblemUntilAnAddedLayerGetsAKey() {
+        try (Confab confab = Confab.start().awaitReady(PATIENCE)) {
+            put(confab, "prod/orders", "shared/kafka", "emptied");
+            confab.map("emptied").remove("a").join();
+
+            start(confab, "prod/ordres", "prod/ordres", "shared/kafak", "emptied", "prod", "global");
+            LayeredMap layers = confab.layered("prod")
+                    .withLayers("prod", "shared/kafak", "global")
+                    .overriddenBy(Overrides.of(Map.of()));
+
+            assertThat(warnings())
+                    .satisfiesExactly(
+                            line -> assertThat(line)
+                                    .contains("added layer shared/kafak " + MISSING + " (did you mean shared/kafka?)"),
+                            line -> assertThat(line)
+                                    .contains("namespace prod/ordres " + MISSING + " (did you mean prod/orders?)"));
+            assertThat(confab.status().problem())
+                    .contains("the added layer shared/kafak never had a key; check its name, or put one");
+            put(confab, "shared/kafak");
+            assertThat(confab.status().problem()).isEmpty();
+            assertThat(layers.get("a")).contains("1");
+        }
+    }
+
+    @Test
+    void shouldNotWarnOfANewClusterOrOfAnApplicationWithoutSecrets() {
+        try (Confab confab = Confab.start().awaitReady(PATIENCE)) {
+            start(confab, "prod/orders");
+            put(confab, "prod/orders");
+            start(confab, "prod/orders/secrets");
+            assertThat(warnings()).isEmpty();
+
+            start(confab, "prod/ordres/secrets");
+            assertThat(warnings()).singleElement().asString().contains("prod/ordres/secrets");
+        }
+    }
+
+    @Test
+    void shouldSayNothingInMemory() {
+        try (Confab confab = Confab.startInMemory()) {
+            put(confab, "other");
+
+            LayeredMap layers = start(confab, "orders", "orders", "shared", "global");
+
+            assertThat(warnings()).isEmpty();
+            assertThat(confab.status().problem()).isEmpty();
+            Reference.reachabilityFence(layers);
+        }
+    }
+
+    @Test
+    void shouldLimitItsWarningsAndForgetLayersThatNobodyReads() {
+        try (Confab confab = Confab.start().awaitReady(PATIENCE)) {
+            put(confab, "orders");
+            IntStream.range(0, 2 * MissingLayers.WARNINGS_MAX)
+                    .forEach(i -> start(confab, "orders", "orders", "plan" + i, "global"));
+
+            assertThat(warnings()).hasSize(MissingLayers.WARNINGS_MAX);
+            await().until(() -> {
+                System.gc();
+                return confab.status().problem().isEmpty();
+            });
+        }
+    }
+
+    @Test
+    void shouldWaitForTheClusterAfterAStartFromAnOldCopyOrABundle() {
+        Path bundle = home.resolve("bundle");
+        try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
+            put(cluster.node(0), "orders");
+            cluster.node(0).bundle(bundle);
+            cluster.join("disk", options -> options.ephemeral().dataDirectory(home.resolve("disk")))
+                    .close();
+            put(cluster.node(0), "newer");
+            cluster.stop(0);
+
+            List<Confab> nodes = List.of(
+                    cluster.launch("disk", options -> options.ephemeral().dataDirectory(home.resolve("disk"))),
+                    cluster.launch("bundle", options -> options.bundle(bundle)));
+            List<LayeredMap> layers = nodes.stream()
+                    .map(node -> start(node, "orders", "orders", "newer", "mistyped", "global"))
+                    .toList();
+            assertThat(warnings()).isEmpty();
+            assertThat(nodes)
+                    .noneMatch(node -> node.status().problem().orElse("").contains(MISSING));
+
+            cluster.start(0);
+
+            await().atMost(PATIENCE).until(() -> warnings().size() >= 2);
+            assertThat(warnings()).hasSize(2).allMatch(line -> line.contains("layer mistyped"));
+            assertThat(nodes)
+                    .allSatisfy(node ->
+                            assertThat(node.status().problem().orElseThrow()).contains("layer mistyped"));
+            Reference.reachabilityFence(layers);
+        }
+    }
+
+    @Test
+    void shouldSuggestOnlyWhatItsCertificateMayRead() {
+        try (TestCluster cluster = TestCluster.of(home, 1).believingOnlyVoters().startAll()) {
+            Confab voter = cluster.node(0);
+            put(voter, "orders", "shared/a1", "shared/a2");
+            voter.access().grantExactRead("cert:orders", "shared/a2").join();
+            voter.access().enforce().join();
+            Confab orders = cluster.launch(
+                            "orders",
+                            options -> options.tls(TestAuthority.tls("orders").voters(TestAuthority.VOTER)))
+                    .awaitReady(PATIENCE);
+
+            start(orders, "orders", "orders", "shared/a", "global");
+
+            assertThat(warnings()).singleElement().asString().contains("(did you mean shared/a2?)");
+        }
+    }
+
+    /** As a framework does. */
+    private static LayeredMap start(Confab confab, String namespace, String... layers) {
+        LayeredMap map = new LayerOptions(List.of(namespace.split("/")), List.of(layers)).open(confab);
+        NodeAccess.CONFAB.get().node(confab).missingLayers().awaitWarnings();
+        return map;
+    }
+
+    private static void put(Confab confab, String... namespaces) {
+        List.of(namespaces).forEach(name -> confab.map(name).put("a", "1").join());
+    }
+
+    private List<String> warnings() {
+        return log.lines().stream().filter(line -> line.contains(MISSING)).toList();
+    }
+}
