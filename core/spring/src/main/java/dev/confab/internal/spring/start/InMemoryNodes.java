@@ -2,7 +2,9 @@ package dev.confab.internal.spring.start;
 
 import dev.confab.Confab;
 import dev.confab.internal.framework.NodeLauncher;
+import dev.confab.internal.options.LayerOptions;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -28,10 +30,14 @@ public final class InMemoryNodes {
     /** Returns all that decides whether there is a node in memory, and what the application reads there. */
     public static List<String> settings(Environment environment) {
         Binder properties = Binder.get(environment);
-        return Stream.concat(
+        return Stream.of(
                         Stream.of("confab.namespace", "confab.enabled", "confab.in-memory", INITIAL_VALUES)
                                 .map(name -> properties.bind(name, String.class).orElse("")),
-                        location(environment).isEmpty() ? Stream.empty() : Stream.of(environment.getActiveProfiles()))
+                        Stream.of(String.valueOf(new BoundOptions(properties).findList(LayerOptions.LAYERS))),
+                        location(environment).isEmpty()
+                                ? Stream.<String>empty()
+                                : Stream.of(environment.getActiveProfiles()))
+                .flatMap(Function.identity())
                 .toList();
     }
 

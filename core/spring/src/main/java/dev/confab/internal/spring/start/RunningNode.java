@@ -4,6 +4,7 @@ import dev.confab.Confab;
 import dev.confab.LayeredMap;
 import dev.confab.internal.framework.NodeLauncher;
 import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.options.LayerOptions;
 import dev.confab.internal.spring.source.ApplicationBeans;
 import dev.confab.internal.spring.source.ConfabPropertySource;
 import dev.confab.internal.spring.source.ExactExpressions;
@@ -58,8 +59,11 @@ public final class RunningNode {
             if (mode == NodeMode.NONE) {
                 return null;
             }
-            RunningNode node =
-                    mode == NodeMode.REAL ? startReal(environment) : startInMemory(mode, environment, parent);
+            LayerOptions layers = LayerOptions.read(
+                    new BoundOptions(Binder.get(environment)), environment.getRequiredProperty("confab.namespace"));
+            RunningNode node = mode == NodeMode.REAL
+                    ? startReal(environment, layers)
+                    : startInMemory(mode, environment, layers, parent);
             environment
                     .getPropertySources()
                     .addAfter(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, node.properties);
@@ -70,17 +74,17 @@ public final class RunningNode {
     }
 
     private static RunningNode startInMemory(
-            NodeMode mode, Environment environment, @Nullable ApplicationContext parent) {
+            NodeMode mode, Environment environment, LayerOptions layers, @Nullable ApplicationContext parent) {
         Confab inherited = InMemoryNodes.inherited(environment, parent);
         if (inherited != null) {
-            return hold(mode, inherited, environment, () -> {}, () -> {});
+            return hold(mode, inherited, layers, environment, () -> {}, () -> {});
         }
         LOG.info("the node of this application is in memory and joins no cluster");
         if (NodeMode.isTraining()) {
             TrainingClasses.load();
         }
         Confab confab = mode == NodeMode.EMPTY ? Confab.startInMemory() : InMemoryNodes.start(environment);
-        RunningNode node = hold(mode, confab, environment, () -> {}, confab::close);
+        RunningNode node = hold(mode, confab, layers, environment, () -> {}, confab::close);
         if (!confab.namespaces().isEmpty() && node.properties.getPropertyNames().length == 0) {
             LOG.warn(
                     "{} has no value for {}, only for others such as {}; the path of a file in the directory is its namespace",
@@ -91,7 +95,7 @@ public final class RunningNode {
         return node;
     }
 
-    private static RunningNode startReal(Environment environment) {
+    private static RunningNode startReal(Environment environment, LayerOptions layers) {
         if (!InMemoryNodes.location(environment).isEmpty()) {
             LOG.warn("{} has no effect on a real node; it needs confab.in-memory=true", InMemoryNodes.INITIAL_VALUES);
         }
@@ -106,17 +110,22 @@ public final class RunningNode {
         return hold(
                 NodeMode.REAL,
                 confab,
+                layers,
                 environment,
                 () -> launcher.awaitReady(confab),
                 () -> SharedNodes.release(identity));
     }
 
     private static RunningNode hold(
-            NodeMode mode, Confab confab, Environment environment, Runnable awaitReady, Runnable release) {
+            NodeMode mode,
+            Confab confab,
+            LayerOptions options,
+            Environment environment,
+            Runnable awaitReady,
+            Runnable release) {
         ApplicationBeans beans = null;
         try {
-            LayeredMap layers = confab.layered(
-                    environment.getRequiredProperty("confab.namespace").split("/"));
+            LayeredMap layers = options.open(confab);
             beans = new ApplicationBeans(NodeAccess.CONFAB.get().node(confab), layers.namespaces());
             boolean isExact = Binder.get(environment)
                     .bind(ValueSyntax.EXACT_VALUES, Boolean.class)

@@ -23,6 +23,7 @@ final class UnreadOptions {
     /** Options of the application, not of its node. */
     private static final List<ConfigurationPropertyName> OF_THE_APPLICATION = Stream.of(
                     "confab.namespace",
+                    "confab.layers",
                     "confab.enabled",
                     "confab.in-memory",
                     InMemoryNodes.INITIAL_VALUES,

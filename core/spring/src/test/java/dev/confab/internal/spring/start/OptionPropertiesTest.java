@@ -46,8 +46,8 @@ final class OptionPropertiesTest {
             "tls", "tls.certificate");
 
     /** Properties that are not options of a node. */
-    private static final Set<String> OF_THE_APPLICATION =
-            Set.of("namespace", "enabled", "exact-values", "configure-logging", "in-memory", "initial-values");
+    private static final Set<String> OF_THE_APPLICATION = Set.of(
+            "namespace", "layers", "enabled", "exact-values", "configure-logging", "in-memory", "initial-values");
 
     @Test
     void shouldHaveAPropertyForEachOption() {
