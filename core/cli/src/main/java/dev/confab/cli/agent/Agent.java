@@ -58,10 +58,10 @@ final class Agent implements BeanContainer, AutoCloseable {
     private volatile boolean isStarted;
     private volatile boolean isReady;
 
-    /** @throws IllegalArgumentException if a file has chosen a layer that the namespace does not have */
+    /** @throws IllegalArgumentException if a file has chosen a layer that the agent does not have */
     Agent(Confab confab, AgentSettings settings, RandomGenerator random) {
         this.reads = NodeAccess.CONFAB.get().node(confab).reads();
-        this.layers = confab.layered(settings.namespace().split("/", -1));
+        this.layers = settings.layers().open(confab);
         this.view = reads.views().of(new Layers(List.of(), layers.namespaces()));
         this.files = settings.files();
         this.groups = FileGroup.of(files, settings.checkDirectories(), System::nanoTime);

@@ -9,6 +9,7 @@ import dev.confab.cli.SettingFlags;
 import dev.confab.cli.node.NodeRunner;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.options.LayerOptions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,12 @@ public final class AgentCommand extends ProgramCommand {
     @Mixin
     private final SettingFlags file = new SettingFlags()
             .text(FILE + "to", "FILE", "Gets all values, as .json, .yaml, .properties or .env.")
+            .add(
+                    LayerOptions.LAYERS,
+                    OptionSpec.builder(AgentSettings.ALL_LAYERS)
+                            .type(String.class)
+                            .paramLabel("NAMESPACES"),
+                    "Adds shared layers: the whole list, highest first.")
             .text(FILE + "layers", "NAMESPACES", "Read only these layers, with commas between them.")
             .text(FILE + "prefix", "KEY", "Write only the keys below it, without it.")
             .bool(FILE + "keep-placeholders", "Leave placeholders to the program.")
@@ -87,6 +94,7 @@ public final class AgentCommand extends ProgramCommand {
             try (Confab confab = (Confab) NodeAccess.CONFAB.get().startForBeans(settings.options());
                     Agent agent = new Agent(confab, settings, new Random())) {
                 awaitValues(confab);
+                NodeAccess.CONFAB.get().node(confab).missingLayers().awaitWarnings();
                 if (isOnce) {
                     agent.update();
                     return agent.isAnyRejected() ? ExitCode.REFUSED : ExitCode.DONE;

@@ -7,10 +7,12 @@ import dev.confab.cli.node.CommandOptions;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.local.LocalAddresses;
 import dev.confab.internal.local.PodDefaults;
+import dev.confab.internal.options.LayerOptions;
 import dev.confab.internal.options.OptionTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The options of {@code confab agent}, checked. Used once. */
@@ -18,13 +20,14 @@ final class AgentSettings {
     static final String FILES = "agent.files";
     static final String SPLAY = "agent.splay";
     static final String CHECK_DIRECTORY = "agent.check-directory";
+    static final String ALL_LAYERS = "--all-layers";
 
     /** A rollout with the default observation time waits about that long for a node. */
     private static final Duration SPLAY_MAX = Duration.ofMinutes(5);
 
     private final CommandOptions source;
     private final ConfabOptions.Builder options = ConfabOptions.builder();
-    private final String namespace;
+    private final LayerOptions layers;
     private final List<ManagedFile> files;
     private final CheckDirectories checkDirectories;
     private final Duration splay;
@@ -32,8 +35,9 @@ final class AgentSettings {
     /** @throws IllegalArgumentException if an option is missing, or a value is not one that its option takes */
     AgentSettings(ConnectionSettings settings, Map<String, String> labels, boolean isOnce) {
         this.source = new CommandOptions(settings);
-        this.namespace = source.text("namespace")
+        String namespace = source.text("namespace")
                 .orElseThrow(() -> new IllegalArgumentException("an agent needs a NAMESPACE, or confab.namespace"));
+        this.layers = readLayers(namespace, settings.findSaid(LayerOptions.LAYERS));
         this.files = source.groups(FILES, FileOptions.class).values().stream()
                 .map(ManagedFile::new)
                 .toList();
@@ -77,6 +81,14 @@ final class AgentSettings {
         }
     }
 
+    private LayerOptions readLayers(String namespace, Optional<String> flag) {
+        if (flag.filter(String::isBlank).isPresent()) { // an unset shell variable must not take keys out of a file
+            throw new IllegalArgumentException(ALL_LAYERS + " must be namespaces with commas between them, was empty");
+        }
+        String spelling = flag.isPresent() ? ALL_LAYERS : source.spelling(LayerOptions.LAYERS);
+        return LayerOptions.read(source, List.of(namespace.split("/", -1)), spelling);
+    }
+
     /** The same at each start, as a data directory demands, unless the process may run beside an agent for the same file. */
     private String defaultName(boolean isTemporary) {
         long number = isTemporary
@@ -91,8 +103,8 @@ final class AgentSettings {
         return options.build();
     }
 
-    String namespace() {
-        return namespace;
+    LayerOptions layers() {
+        return layers;
     }
 
     List<ManagedFile> files() {

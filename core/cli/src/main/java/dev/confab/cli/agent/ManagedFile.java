@@ -1,6 +1,8 @@
 package dev.confab.cli.agent;
 
+import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
+import dev.confab.internal.node.MissingLayers;
 import dev.confab.internal.replica.Hider;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections;
@@ -70,7 +72,7 @@ final class ManagedFile {
     void requireLayersAmong(List<String> all) {
         if (options.layers() != null && (options.layers().isEmpty() || !all.containsAll(options.layers()))) {
             throw new IllegalArgumentException("--layers must be some of " + String.join(",", all) + ", was "
-                    + String.join(",", options.layers()));
+                    + String.join(",", options.layers()) + "; to add a layer, give " + AgentSettings.ALL_LAYERS);
         }
     }
 
@@ -81,6 +83,7 @@ final class ManagedFile {
         LayeredValues now = options.layers() == null ? all : all.only(options.layers());
         values = now;
         render(new FileContent(options, now, new ValueTypes(all)));
+        rejectMissingLayers(all, now.namespaces());
         if (before == null || !Arrays.equals(contentBefore, content)) {
             return Change.CONTENT;
         }
@@ -108,6 +111,17 @@ final class ManagedFile {
                             "{} gets sealed values without a type rule, such as {}, as text; give numbers and booleans a rule with confab schema",
                             path,
                             rendering.untypedSecretKey());
+        }
+    }
+
+    /** A mistyped layer must not take its keys out of the file. It also explains other faults, such as a placeholder without a value. */
+    private void rejectMissingLayers(LayeredValues all, List<String> chosen) {
+        List<String> missing = LayerList.added(all.namespaces()).stream()
+                .filter(layer -> chosen.contains(layer) && !all.state().hasHadKeys(layer))
+                .toList();
+        if (!missing.isEmpty()) {
+            content = null;
+            rejection = new RejectedException(null, MissingLayers.describe(missing));
         }
     }
 
