@@ -89,6 +89,16 @@ final class ReadingExamplesTest {
     }
 
     @Test
+    void shouldReadAnAddedLayer() {
+        confab.map("prod/shared/kafka").put("acks", "all").join();
+
+        LayeredMap layers =
+                confab.layered("prod", "orders").withLayers("prod/orders", "prod/shared/kafka", "prod", "global");
+
+        assertThat(layers.get("acks")).contains("all");
+    }
+
+    @Test
     void shouldReadWhatAnotherProcessWrote() {
         Token token = orders.put("limit", "6").join().token(); // the writer passes token.toString() in a header
 
