@@ -3,6 +3,7 @@ package dev.confab.internal.quarkus;
 import dev.confab.Confab;
 import dev.confab.LayeredMap;
 import dev.confab.internal.framework.NodeLauncher;
+import dev.confab.internal.options.LayerOptions;
 import dev.confab.internal.text.Log;
 import io.quarkus.bootstrap.logging.InitialConfigurator;
 import io.quarkus.runtime.ApplicationLifecycleManager;
@@ -68,6 +69,7 @@ public final class NodeStarter implements ConfigBuilder {
     }
 
     private static Application startNode(Sources sources, ConfigOptions options) {
+        LayerOptions layerOptions = LayerOptions.read(options, options.require("namespace"));
         boolean isInMemory = options.find("in-memory", Boolean.class)
                         .orElse(sources.text(IN_TEST).isPresent())
                 || ApplicationLifecycleManager.isAppCDSGeneration();
@@ -79,7 +81,7 @@ public final class NodeStarter implements ConfigBuilder {
                 ? launcher.start()
                 : NodeLauncher.startInMemory(options.text("initial-values").orElse(""), sources.profiles());
         try {
-            LayeredMap layers = confab.layered(options.require("namespace").split("/"));
+            LayeredMap layers = layerOptions.open(confab);
             if (launcher != null) {
                 awaitReady(launcher, confab);
             }

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.access.Right;
 import dev.confab.fixtures.FreePorts;
+import dev.confab.testing.TestAuthority;
 import io.quarkus.test.ProdBuildResults;
 import io.quarkus.test.ProdModeTestResults;
 import io.quarkus.test.QuarkusProdModeTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -123,6 +128,38 @@ final class PackagedApplicationTest {
 
         assertThat(hotel.get("/reader").lines())
                 .containsOnly("[1, 2, 3]", "[4, 5, 6]", "[9]", "{cooks=1}", "{cooks=4, maids=5}", "{cooks=9}");
+    }
+
+    @Test
+    void shouldFollowASealedValueOfAnAddedLayerWhileGrantsAreEnforced() throws Exception {
+        String secrets = "prod/shared/secrets";
+        try (Voter secure = new Voter(ConfabOptions.builder()
+                .tls(TestAuthority.tls(TestAuthority.VOTER).voters(TestAuthority.VOTER)))) {
+            Confab confab = secure.confab;
+            List<String> properties = new ArrayList<>(secure.seal(directory, secrets));
+            properties.addAll(List.of(
+                    "confab.layers=prod/hotel," + secrets + ",prod/shared/secret,prod,global",
+                    "confab.tls.certificate=" + TestAuthority.certificate("hotel"),
+                    "confab.tls.key=" + TestAuthority.key("hotel"),
+                    "confab.tls.authority=" + TestAuthority.authority(),
+                    "confab.tls.voters=" + TestAuthority.VOTER));
+            confab.map(secrets).put("owner", "first").join();
+            confab.access().grant("cert:hotel", "prod/hotel", Right.READ).join();
+            confab.access().enforce().join();
+            launch(properties).awaitStart();
+            assertThat(hotel.values()).containsEntry("owner", "first");
+
+            long revision = confab.map(secrets).put("owner", SECRET).join().revision();
+
+            assertThat(confab.awaitApplied(revision, 1, HotelProcess.PATIENCE)
+                            .join()
+                            .applied())
+                    .contains("hotel");
+            assertThat(hotel.values()).containsEntry("owner", SECRET);
+            assertThat(hotel.log())
+                    .contains("the added layer prod/shared/secret never had a key")
+                    .doesNotContain(SECRET, "not an option");
+        }
     }
 
     @Test

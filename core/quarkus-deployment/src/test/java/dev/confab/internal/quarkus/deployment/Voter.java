@@ -3,6 +3,7 @@ package dev.confab.internal.quarkus.deployment;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
+import dev.confab.ConfabOptions;
 import dev.confab.Transaction;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.rollout.PendingRestarts;
@@ -24,8 +25,16 @@ final class Voter implements AutoCloseable {
 
     private static final String NAMESPACE = "prod/hotel";
 
-    private final Confab confab = Confab.start().awaitReady(HotelProcess.PATIENCE);
+    final Confab confab;
     private Set<String> stored = Set.of();
+
+    Voter() {
+        this(ConfabOptions.builder());
+    }
+
+    Voter(ConfabOptions.Builder options) {
+        this.confab = Confab.start(options.build()).awaitReady(HotelProcess.PATIENCE);
+    }
 
     /** The properties with which an application joins, and those others. */
     List<String> joinProperties(String... others) {
@@ -75,6 +84,11 @@ final class Voter implements AutoCloseable {
 
     /** Seals the namespace to a new key. Returns the properties with which an application joins and reads it. */
     List<String> seal(Path directory) throws GeneralSecurityException, IOException {
+        return seal(directory, NAMESPACE);
+    }
+
+    /** As {@link #seal(Path)}, for that prefix. */
+    List<String> seal(Path directory, String prefix) throws GeneralSecurityException, IOException {
         byte[] key = KeyPairGenerator.getInstance("X25519")
                 .generateKeyPair()
                 .getPrivate()
@@ -83,8 +97,8 @@ final class Voter implements AutoCloseable {
                 directory.resolve("seal.key"),
                 "-----BEGIN PRIVATE KEY-----\n" + Base64.getEncoder().encodeToString(key)
                         + "\n-----END PRIVATE KEY-----\n");
-        confab.sealing(NAMESPACE).to(SealKey.pem(file).publicKey()).join();
-        return joinProperties("confab.unseal.prefix=" + NAMESPACE, "confab.unseal.keys=" + file.getFileName());
+        confab.sealing(prefix).to(SealKey.pem(file).publicKey()).join();
+        return joinProperties("confab.unseal.prefix=" + prefix, "confab.unseal.keys=" + file.getFileName());
     }
 
     @Override
