@@ -11,7 +11,6 @@ import dev.confab.internal.options.LayerOptions;
 import dev.confab.testing.LogCapture;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestCluster;
-import java.lang.ref.Reference;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +82,7 @@ final class MissingLayersTest {
 
             assertThat(warnings()).isEmpty();
             assertThat(confab.status().problem()).isEmpty();
-            Reference.reachabilityFence(layers);
+            assertThat(layers.toMap()).isEmpty();
         }
     }
 
@@ -130,7 +129,7 @@ final class MissingLayersTest {
             assertThat(nodes)
                     .allSatisfy(node ->
                             assertThat(node.status().problem().orElseThrow()).contains("layer mistyped"));
-            Reference.reachabilityFence(layers);
+            assertThat(layers).allMatch(map -> map.get("a").isPresent());
         }
     }
 

@@ -52,7 +52,7 @@ class LayerListTest {
                 LayerList.require("layers", "p/o/s", given);
             } catch (IllegalArgumentException e) {
                 List<String> suggested =
-                        List.of(e.getMessage().split(CORRECT)[1].split(","));
+                        List.of(e.getMessage().split(CORRECT, -1)[1].split(","));
                 assertThat(LayerList.require("layers", "p/o/s", suggested)).containsAll(given);
             }
         }
