@@ -68,7 +68,8 @@ public final class Descriptions {
      * @return empty unless it was refused, which changes nothing
      */
     public Optional<Refusal> set(String key, String text) {
-        String description = text.replaceAll("\\R", "\n").replaceAll("[\\p{Cc}&&[^\n]]", " ").strip();
+        String description =
+                text.replaceAll("\\R", "\n").replaceAll("[\\p{Cc}&&[^\n]]", " ").strip();
         if (KeyPattern.isPattern(key) || isListRule(key) || key.startsWith(Rule.CROSS) || key.startsWith(Rule.JSON)) {
             return Optional.of(Refusal.NO_TARGET);
         }

@@ -126,9 +126,12 @@ final class DescriptionsTest {
     private static boolean accepts(Schema schema, Map<String, String> values) {
         Violations found = new Violations();
         List<String> keys = List.copyOf(values.keySet());
-        ValueChecks.Values all = new ValueChecks.Values("n", values::get, folded -> keys.stream()
-                .filter(key -> Spellings.folded(key).equals(folded))
-                .toList());
+        ValueChecks.Values all = new ValueChecks.Values(
+                "n",
+                values::get,
+                folded -> keys.stream()
+                        .filter(key -> Spellings.folded(key).equals(folded))
+                        .toList());
         ValueChecks checks = new ValueChecks(schema, Spellings.ALL, all, found);
         schema.rules().forEach(rule -> checks.checkPresent(rule, keys, Spellings.ALL));
         return found.isEmpty();
