@@ -226,8 +226,8 @@ paths:
                  {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getLayers
-      summary: What an application sees of a namespace, its parents and global. Needs READ on each layer that has keys.
-      parameters: [{$ref: '#/components/parameters/format'}, {$ref: '#/components/parameters/without'}, {$ref: '#/components/parameters/wait'},
+      summary: What an application sees of a namespace, its parents and global, or of a list of layers. Needs READ on each layer that is added or has keys.
+      parameters: [{$ref: '#/components/parameters/format'}, {$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/without'}, {$ref: '#/components/parameters/wait'},
                    {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
         '200':
@@ -247,7 +247,7 @@ paths:
     get:
       operationId: getOrigins
       summary: For each key of the layers, which layers have it and which one counts.
-      parameters: [{$ref: '#/components/parameters/without'}, {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      parameters: [{$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/without'}, {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Origins'}}},
           headers: {ETag: {$ref: '#/components/headers/ETag'},
@@ -409,6 +409,19 @@ paths:
       parameters: [{$ref: '#/components/parameters/force'}, {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'},
                    {$ref: '#/components/parameters/dryRun'}, {$ref: '#/components/parameters/IfMatch'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/RuleChanges'}}}}
+      responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/descriptions/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    put:
+      operationId: describeKey
+      summary: Sets or removes the description of a key, and keeps the rest of its rule. Needs SCHEMA.
+      description: Refused if it would change which values are valid, abort a rollout, or overwrite the mark of `import --keep-types`.
+      parameters: [{name: key, in: query, required: true, schema: {type: string}, description: 'A key, or the name of a list.'},
+                   {$ref: '#/components/parameters/because'}, {$ref: '#/components/parameters/as'},
+                   {$ref: '#/components/parameters/dryRun'}, {$ref: '#/components/parameters/IfMatch'}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/NewDescription'}}}}
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
   /v1/pending:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -714,8 +727,8 @@ paths:
                  {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     get:
       operationId: getEntries
-      summary: The effective values with layer, author, time and rule, 50 at a time.
-      parameters: [{$ref: '#/components/parameters/namespaceName'},
+      summary: The effective values with layer, author, time, rule and description, 50 at a time.
+      parameters: [{$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/namespaceName'},
                    {name: filter, in: query, schema: {type: string}},
                    {name: after, in: query, schema: {type: string}}]
       responses:
@@ -728,11 +741,23 @@ paths:
     get:
       operationId: getUsage
       summary: Asks all nodes which applications read the keys of that page of entries.
-      parameters: [{$ref: '#/components/parameters/namespaceName'},
+      parameters: [{$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/namespaceName'},
                    {name: filter, in: query, schema: {type: string}},
                    {name: after, in: query, schema: {type: string}}]
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Usage'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/layer-lists/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: getLayerLists
+      summary: Asks all nodes which layers the applications at or below a namespace have.
+      description: With an exact read, only the applications of the namespace itself count, and none is named.
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/LayerLists'}}},
           headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/hidden-keys/{namespace}:
@@ -807,6 +832,7 @@ components:
       schema: {$ref: '#/components/schemas/Duration'}
       description: A long poll of at most 5m. A read with an ETag waits for a change if it has If-None-Match, and otherwise until the thing exists.
     format: {name: format, in: query, schema: {enum: [properties, yaml, json]}, description: 'The values alone, as a configuration file.'}
+    layer: {name: layer, in: query, schema: {$ref: '#/components/schemas/Texts'}, description: 'All layers, highest first, as in confab.layers. Default: the namespace, its parents and global. Needs a node of 0.8.0.'}
     without: {name: without, in: query, schema: {$ref: '#/components/schemas/Texts'}, description: Lower layers to leave out.}
     last: {name: last, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 20}, description: How many commits at most.}
     upTo: {name: upTo, in: query, schema: {$ref: '#/components/schemas/Revision'}, description: 'The newest revision, such as the next of the previous page.'}
@@ -952,6 +978,8 @@ components:
       namespaces: {type: object, additionalProperties: {$ref: '#/components/schemas/NamespacePatch'}}}}
     RuleChanges: {type: object, additionalProperties: false, required: [rules], properties: {
       rules: {$ref: '#/components/schemas/NewValues', description: By target.}}}
+    NewDescription: {type: object, additionalProperties: false, required: [text], properties: {
+      text: {type: string, description: 'Empty to remove it. Never encrypted or masked.'}}}
     SharedCommits: {type: object, additionalProperties: false, required: [commits], properties: {
       more: {type: boolean, description: Only the last 200 commits of the namespace were looked at.},
       commits: {type: array, items: {type: object, additionalProperties: false, required: [revision, namespaces, unreadable], properties: {
@@ -1284,7 +1312,10 @@ components:
       position: {$ref: '#/components/schemas/Position'},
       keys: {type: integer, format: int64, description: 'Of the namespace itself.'},
       unreadableLayers: {$ref: '#/components/schemas/Texts'},
+      sealedLayers: {$ref: '#/components/schemas/Texts'},
+      describableLayers: {$ref: '#/components/schemas/Texts', description: Those on which the caller has SCHEMA.},
       entries: {type: array, items: {$ref: '#/components/schemas/Entry'}},
+      descriptions: {type: array, items: {$ref: '#/components/schemas/Description'}, description: 'Of the entries and lists, each from the highest layer that has one.'},
       lists: {$ref: '#/components/schemas/Texts', description: The lists to which entries belong.},
       next: {type: string}}}
     Entry: {type: object, additionalProperties: false, required: [key, value, layer, overrides, changed], properties: {
@@ -1297,6 +1328,16 @@ components:
       rule: {type: string},
       temporary: {type: boolean},
       scheduled: {$ref: '#/components/schemas/Time', description: 'When a scheduled change next overwrites the key or its list, in its layer or a higher one.'}}}
+    Description: {type: object, additionalProperties: false, required: [key, layer, text], properties: {
+      key: {type: string}, layer: {type: string}, text: {type: string}}}
+    LayerLists: {type: object, additionalProperties: false, required: [lists, silent, older], properties: {
+      lists: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/LayerList'}, description: 'One if the applications agree.'},
+      silent: {type: integer, format: int64, description: 'How many nodes did not answer.'},
+      older: {type: integer, format: int64, description: 'How many have a release before 0.8.0, and therefore no added layers.'}}}
+    LayerList: {type: object, additionalProperties: false, required: [layers, unreadable, applications], properties: {
+      layers: {$ref: '#/components/schemas/Texts', description: From the namespace downwards.},
+      unreadable: {type: integer, format: int64, description: 'How many added layers are left out, because the caller may not read them.'},
+      applications: {$ref: '#/components/schemas/Texts'}}}
     Usage: {type: object, additionalProperties: false, required: [keys, silent], properties: {
       keys: {type: array, items: {$ref: '#/components/schemas/KeyReaders'}},
       silent: {type: integer, format: int64, description: 'How many nodes did not answer.'}}}

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.confab.Author;
 import dev.confab.Confab;
+import dev.confab.LayeredMap;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
 import dev.confab.history.AuditEntry;
@@ -211,6 +212,11 @@ final class Call {
     /** Whether it may also read all below it, as an exact read does not allow. */
     boolean mayReadBelow(String namespace) {
         return mayRead(namespace + "/");
+    }
+
+    /** Whether it may learn which applications read that layer. Those of a shared one are other tenants too. */
+    boolean maySeeReadersOf(String layer) {
+        return layer.equals(LayeredMap.GLOBAL) ? mayRead(Grant.EVERYTHING) : mayReadBelow(layer);
     }
 
     /** An exact read counts for a rollout only if the caller may read all its namespaces. */

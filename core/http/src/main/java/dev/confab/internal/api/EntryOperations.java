@@ -1,7 +1,6 @@
 package dev.confab.internal.api;
 
-import dev.confab.LayeredMap;
-import dev.confab.access.Grant;
+import dev.confab.access.Right;
 import dev.confab.internal.api.message.BrowseMessages.EntryPage;
 import dev.confab.internal.api.message.BrowseMessages.EntryView;
 import dev.confab.internal.api.message.BrowseMessages.KeyReaders;
@@ -48,17 +47,30 @@ final class EntryOperations {
         List<String> layers = readableLayers(call);
         NamePage keys = keys(call, layers);
         LayeredValues values = merge(state, layers, keys.page());
+        Layers all = LayerReads.layers(call);
+        List<String> readable = all.namespaces().stream().filter(call::mayRead).toList();
+        List<String> shown = keys.page().stream()
+                .filter(key -> key.equals(values.counting(key)))
+                .toList();
+        List<String> lists = lists(state, values, keys.page());
+        LayerDescriptions descriptions = new LayerDescriptions(readable, state::schemaOf);
         return new EntryPage(
                 call.position().toString(),
                 state.namespace(own).size(),
-                LayerReads.layers(call).namespaces().stream()
-                        .filter(name -> state.namespace(name).size() > 0 && !layers.contains(name))
+                LayerReads.guarded(call, all).stream()
+                        .filter(name -> !readable.contains(name))
                         .toList(),
-                keys.page().stream()
-                        .filter(key -> key.equals(values.counting(key)))
-                        .map(key -> entry(call, layers, values, key))
+                readable.stream().filter(state.seals()::covers).toList(),
+                readable.stream()
+                        .filter(name ->
+                                call.caller().denial(state, Right.SCHEMA, name).isEmpty())
                         .toList(),
-                lists(state, values, keys.page()),
+                shown.stream().map(key -> entry(call, layers, values, key)).toList(),
+                lists,
+                Stream.concat(shown.stream(), lists.stream())
+                        .distinct()
+                        .flatMap(name -> descriptions.of(name).stream())
+                        .toList(),
                 keys.next());
     }
 
@@ -83,9 +95,7 @@ final class EntryOperations {
         for (String layer : layers) {
             call.reserveEntries(call.state().namespace(layer).size());
             Usage usage = call.confab().usage(layer).join();
-            boolean seesAll =
-                    layer.equals(LayeredMap.GLOBAL) ? call.mayRead(Grant.EVERYTHING) : call.mayReadBelow(layer);
-            if (seesAll) {
+            if (call.maySeeReadersOf(layer)) {
                 List.of(usage.readers(), usage.missing())
                         .forEach(byKey -> byKey.values().forEach(ownApplications::addAll));
             }

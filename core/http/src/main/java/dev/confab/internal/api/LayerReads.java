@@ -1,13 +1,13 @@
 package dev.confab.internal.api;
 
 import dev.confab.Confab;
-import dev.confab.LayeredMap;
 import dev.confab.access.Right;
 import dev.confab.internal.api.message.ValueMessages.KeyOrigin;
 import dev.confab.internal.api.message.ValueMessages.LayerValue;
 import dev.confab.internal.api.message.ValueMessages.LayersView;
 import dev.confab.internal.api.message.ValueMessages.OriginsView;
 import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.seal.Keyring;
@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads of an application's layers, as {@link Confab#layered} has them. */
+/** Reads of an application's layers, as {@link Confab#layered} has them or as the request lists them. */
 final class LayerReads {
     private LayerReads() {}
 
@@ -91,11 +91,12 @@ final class LayerReads {
         if (namespace.length() > max) { // the work grows with the cube of the length
             throw new IllegalArgumentException("a namespace may have at most " + max + " bytes, but this has more");
         }
-        Set<String> names = new LinkedHashSet<>();
-        for (int end = namespace.length(); end > 0; end = namespace.lastIndexOf('/', end - 1)) {
-            names.add(Call.namespace(namespace.substring(0, end)));
-        }
-        names.add(LayeredMap.GLOBAL);
+        List<String> given = call.query().all("layer");
+        Set<String> names = new LinkedHashSet<>(
+                given.isEmpty()
+                        ? LayerList.usual(namespace)
+                        : LayerList.require("the parameters layer", namespace, given));
+        names.forEach(Call::namespace);
         for (String left : call.query().all("without")) {
             if (left.equals(namespace) || !names.remove(left)) {
                 throw new IllegalArgumentException(
@@ -105,13 +106,24 @@ final class LayerReads {
         return new Layers(List.of(), List.copyOf(names));
     }
 
-    /** A grant on a lower layer also covers its other applications, so a layer without keys needs none. No layer is left out in silence. */
+    /**
+     * The layers that need {@code READ}. A grant on a parent also covers its other applications, so a parent without keys needs none. An
+     * added layer always does, or the answer would tell whether any namespace has keys.
+     */
+    static List<String> guarded(Call call, Layers layers) {
+        List<String> added = LayerList.added(layers.namespaces());
+        return layers.namespaces().stream()
+                .filter(name ->
+                        added.contains(name) || call.state().namespace(name).size() > 0)
+                .toList();
+    }
+
+    /** No layer is left out in silence. */
     private static void requireReadable(Call call, Layers layers) {
         call.readableNamespace();
-        for (String layer : layers.namespaces()) {
-            Problem denial = call.state().namespace(layer).size() == 0
-                    ? null
-                    : call.caller().denial(call.state(), Right.READ, layer).orElse(null);
+        for (String layer : guarded(call, layers)) {
+            Problem denial =
+                    call.caller().denial(call.state(), Right.READ, layer).orElse(null);
             if (denial != null) {
                 throw denial.withAdvice("Or leave that layer out: without=" + layer);
             }

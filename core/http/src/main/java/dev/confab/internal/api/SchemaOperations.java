@@ -4,9 +4,13 @@ import dev.confab.ConfigSchema;
 import dev.confab.DryRun;
 import dev.confab.SchemaChange;
 import dev.confab.access.Right;
+import dev.confab.internal.api.message.BrowseMessages.DescriptionBody;
 import dev.confab.internal.api.message.ValueMessages.SchemaView;
 import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.api.message.WriteMessages.RulesBody;
+import dev.confab.internal.schema.Descriptions;
+import dev.confab.internal.schema.Schema;
+import dev.confab.internal.state.NameRules;
 import dev.confab.model.InvalidValueException;
 import dev.confab.schema.Rule;
 import dev.confab.schema.RuleSyntaxException;
@@ -53,6 +57,41 @@ final class SchemaOperations {
             write.withBreaches(violations(checked.dryRunReplace(wanted)));
         }
         return write.dryRunAnswer(dryRun);
+    }
+
+    /** Sets the description of a key, or removes it if the text is blank. Forced, since values that break its rule did so before. */
+    static Record describe(Call call) {
+        String namespace = call.query().part("namespace");
+        String key = NameRules.requireKey(call.query().require("key"));
+        String text = call.body(DescriptionBody.class).text();
+        Write write = new Write(call).requireRight(Right.SCHEMA, namespace);
+        long revision = Conditions.of(call).revision().orElseGet(() -> synced(call));
+        Schema present = call.state().schemaOf(namespace);
+        Rule[] wanted = wanted(present.rules(), described(present, key, text));
+        ConfigSchema schema =
+                call.author().schema(namespace).ifRevision(revision).force();
+        DryRun dryRun = schema.dryRunReplace(wanted);
+        if (!dryRun.abortedRollouts().isEmpty()) {
+            throw notDescribed("a change of its rule would abort an open rollout; try again when that has ended");
+        }
+        return write.run(() -> dryRun, () -> schema.replace(wanted).thenApply(SchemaChange::outcome));
+    }
+
+    private static Map<String, @Nullable String> described(Schema schema, String key, String text) {
+        Descriptions edit = new Descriptions(schema);
+        edit.set(key, text).ifPresent(refusal -> {
+            throw notDescribed(refusal.reason());
+        });
+        if (text.isBlank()
+                && edit.changes().isEmpty()
+                && Descriptions.of(schema, key).isPresent()) {
+            throw notDescribed("it is that of a pattern; change the pattern's rule with confab schema set");
+        }
+        return edit.changes();
+    }
+
+    private static Problem notDescribed(String reason) {
+        return new Problem(Problem.Type.REFUSED, "the description was not changed: " + reason);
     }
 
     /** Returns the texts as they are stored; throws a {@link RuleSyntaxException} if one is no rule. */

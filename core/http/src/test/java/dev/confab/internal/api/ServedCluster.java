@@ -106,6 +106,8 @@ final class ServedCluster implements AutoCloseable {
                 GET namespaces/NS
                 GET entries/NS?masked=true&reveal=a
                 GET usage/NS?filter=a
+                GET layer-lists/NS
+                PUT descriptions/NS?key=a {'text':'What it is for'}
                 GET hidden-keys/NS
                 GET tree?in=prod
                 GET comparisons?from=NS&to=prod/other

@@ -16,6 +16,7 @@ final class SubjectRules {
             // What a node says of itself, and hints that are checked.
             case "gossip.voters",
                     "keys.hidden",
+                    "namespace.layers",
                     "namespace.usage",
                     "node.copy",
                     "node.head",

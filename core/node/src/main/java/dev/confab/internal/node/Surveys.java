@@ -8,6 +8,7 @@ import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.usage.AdoptionSurvey;
 import dev.confab.internal.usage.HidingSurvey;
+import dev.confab.internal.usage.LayerSurvey;
 import dev.confab.internal.usage.RestartSurvey;
 import dev.confab.internal.usage.UsageSurvey;
 import dev.confab.internal.voters.NodeContext;
@@ -37,6 +38,7 @@ public final class Surveys {
     private final NodeRollouts rollouts;
     private final AdoptionSurvey adoption;
     private final UsageSurvey usage;
+    private final LayerSurvey layers;
     private final RestartSurvey restarts;
     private final HidingSurvey hiding;
     private final SealingSurvey sealing;
@@ -50,6 +52,7 @@ public final class Surveys {
         this.rollouts = rollouts;
         this.adoption = new AdoptionSurvey(context, reads, survey, rollouts::hasTold);
         this.usage = new UsageSurvey(context, reads, survey);
+        this.layers = new LayerSurvey(context, reads, survey);
         this.restarts = new RestartSurvey(context, reads.beans(), survey);
         this.hiding = new HidingSurvey(context, reads, survey);
         this.sealing = new SealingSurvey(context.gossip(), survey, reads.keyring());
@@ -64,6 +67,10 @@ public final class Surveys {
 
     public CompletableFuture<Usage> usage(String namespace) {
         return onLoop(() -> usage.ask(namespace));
+    }
+
+    public CompletableFuture<LayerSurvey.Result> layers(String namespace, LayerSurvey.Scope scope) {
+        return onLoop(() -> layers.ask(namespace, scope));
     }
 
     public CompletableFuture<PendingRestarts> pendingRestarts() {

@@ -68,7 +68,7 @@ public final class UsageSurvey {
                         context.threads().checks());
     }
 
-    private static String application(Member node) {
+    static String application(Member node) {
         return node.nodeMetadata()
                 .labels()
                 .getOrDefault(APPLICATION_LABEL, node.id().name());

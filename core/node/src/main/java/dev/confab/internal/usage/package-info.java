@@ -1,6 +1,7 @@
 /**
  * Who has a revision ({@link dev.confab.internal.usage.AdoptionSurvey}), who reads which keys ({@link
- * dev.confab.internal.usage.UsageSurvey}), and who reads something else in their place ({@link dev.confab.internal.usage.HidingSurvey}).
+ * dev.confab.internal.usage.UsageSurvey}), who reads something else in their place ({@link dev.confab.internal.usage.HidingSurvey}),
+ * and who has which layers ({@link dev.confab.internal.usage.LayerSurvey}).
  * Nodes are asked when somebody wants to know; nothing is collected in between.
  */
 @NullMarked

@@ -22,8 +22,11 @@ public interface BrowseMessages {
             String position,
             long keys,
             List<String> unreadableLayers,
+            List<String> sealedLayers,
+            List<String> describableLayers,
             List<EntryView> entries,
             List<String> lists,
+            List<DescriptionView> descriptions,
             Optional<String> next) {}
 
     record EntryView(
@@ -36,6 +39,17 @@ public interface BrowseMessages {
             Optional<String> rule,
             @Json.Flag boolean temporary,
             Optional<Instant> scheduled) {}
+
+    /** What the schema of that layer says of a key, or of a list by its name. */
+    record DescriptionView(String key, String layer, String text) {}
+
+    record DescriptionBody(String text) {}
+
+    /** The different lists of layers that running applications have, and how many nodes are silent or too old to tell. */
+    record LayerListsView(List<LayerListView> lists, long silent, long older) {}
+
+    /** Added layers that the caller may not read are left out, and counted. */
+    record LayerListView(List<String> layers, long unreadable, List<String> applications) {}
 
     record UsageView(List<KeyReaders> keys, long silent) {}
 
