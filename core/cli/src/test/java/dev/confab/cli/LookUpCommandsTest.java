@@ -3,6 +3,7 @@ package dev.confab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.schema.Rule;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.ClassTemplate;
 import org.junit.jupiter.api.Tag;
@@ -58,6 +59,33 @@ final class LookUpCommandsTest {
         assertThat(shop.run("explain", "look/up", "--json").out())
                 .contains("\"hidden\":true", "\"layers\":[\"look/up\",\"look\",\"global\"]")
                 .doesNotContain("hunter2");
+    }
+
+    @Test
+    void shouldShowTheDescriptionOfAnOverrideAsTextAndKeepTheTableForScripts() {
+        shop.map("described/app").put("size", "2").join();
+        shop.node()
+                .schema("described")
+                .set(Rule.of("size").description("How many.\nAt \u001b[2Jmost.").build())
+                .join();
+        String lines = "    # How many.\n    # At \\u001b[2Jmost.\n";
+
+        Ended one = shop.run("explain", "described/app", "size");
+
+        assertThat(one.out()).hasLineCount(2);
+        assertThat(one.err()).contains("description in described:\n" + lines, "(assumed: no running application");
+        assertThat(shop.type("", "explain", "described/app").out()).contains("described/app\n" + lines);
+        assertThat(shop.run("explain", "described/app").out()).doesNotContain("How many");
+        assertThat(shop.run("explain", "described/app", "--json").out())
+                .contains("\"description\":\"How many.", "\"describedIn\":\"described\"");
+    }
+
+    @Test
+    void shouldRefuseLayersWithoutTheParents() {
+        Ended ended = shop.run("explain", "look/up", "--layers", "look/up,kafka");
+
+        assertThat(ended.exitCode()).isEqualTo(2);
+        assertThat(ended.err()).contains("A correct list: look/up,look,kafka,global");
     }
 
     @Test

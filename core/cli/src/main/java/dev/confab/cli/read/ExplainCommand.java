@@ -9,7 +9,9 @@ import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.rollout.RolloutNotices;
 import dev.confab.internal.api.KeySpelling;
+import dev.confab.internal.api.LayerDescriptions;
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.BrowseMessages.DescriptionView;
 import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.internal.api.message.HistoryMessages.CommitView;
 import dev.confab.internal.api.message.ValueMessages.KeyOrigin;
@@ -17,6 +19,7 @@ import dev.confab.internal.api.message.ValueMessages.LayerValue;
 import dev.confab.internal.api.message.ValueMessages.LayersView;
 import dev.confab.internal.api.message.ValueMessages.OriginsView;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.text.Escapes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,7 +37,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  confab explain prod/acme/orders checkout.timeout",
             "",
-            "The layers are prod/acme/orders, prod/acme, prod and global. What a process overrides itself is not shown."
+            "It asks the running applications for their layers. If none answers, or they differ, it assumes",
+            "prod/acme/orders, prod/acme, prod and global. What a process overrides itself is not shown."
         })
 public final class ExplainCommand extends ClusterCommand {
 
@@ -50,16 +54,48 @@ public final class ExplainCommand extends ClusterCommand {
             description = "Leave out a lower layer, such as one that you may not read; may be repeated.")
     private List<String> leftOut = List.of();
 
+    @Option(
+            names = "--layers",
+            paramLabel = "LAYER",
+            split = ",",
+            description = "All layers, highest first, as in confab.layers; for an application that is not running.")
+    private List<String> layers = List.of();
+
+    @Override
+    protected void prepare() {
+        if (!layers.isEmpty()) {
+            layers = LayerList.require(
+                    "--layers", namespace, layers.stream().map(String::strip).toList());
+        }
+    }
+
     @Override
     protected Report run(ClusterClient cluster) {
-        OriginsView origins = cluster.send(request("origins"), OriginsView.class);
-        Report report = key == null ? all(cluster, origins) : one(cluster, origins, key);
-        return report.with("", Json.object("namespace", namespace, "layers", origins.layers()))
+        LayerChoice choice = layers.isEmpty() ? LayerChoice.ask(cluster, namespace) : LayerChoice.given(layers);
+        OriginsView origins = origins(cluster, choice);
+        Report report = key == null ? all(cluster, choice, origins) : one(cluster, choice, origins, key);
+        return choice.addTo(report.with("", Json.object("namespace", namespace)), origins.layers())
                 .with(RolloutNotices.of(cluster, origins.layers()));
     }
 
-    private ApiRequest request(String operation) {
+    /** The list is valid, so a node refuses it only if it does not know the parameter. */
+    private OriginsView origins(ClusterClient cluster, LayerChoice choice) {
+        try {
+            return cluster.send(request("origins", choice), OriginsView.class);
+        } catch (Problem e) {
+            if (e.type() == Problem.Type.BAD_REQUEST && !choice.parameters().isEmpty() && leftOut.isEmpty()) {
+                throw new RefusedException(
+                        "added layers need a node of release 0.8.0 or later; use the URL of one, or --seeds");
+            }
+            throw e;
+        }
+    }
+
+    private ApiRequest request(String operation, LayerChoice choice) {
         ApiRequest request = ApiRequest.inNamespace("GET", operation, namespace);
+        for (String layer : choice.parameters()) {
+            request = request.withText("layer", layer);
+        }
         for (String layer : leftOut) {
             request = request.withText("without", layer);
         }
@@ -67,21 +103,24 @@ public final class ExplainCommand extends ClusterCommand {
     }
 
     /** Origins are sorted, so the order takes a second read. A key that was removed between the two comes last. */
-    private Map<String, KeyOrigin> inApplicationOrder(ClusterClient cluster, Map<String, KeyOrigin> keys) {
+    private Map<String, KeyOrigin> inApplicationOrder(
+            ClusterClient cluster, LayerChoice choice, Map<String, KeyOrigin> keys) {
         Map<String, KeyOrigin> ordered = new LinkedHashMap<>();
-        for (String name :
-                cluster.send(request("layers"), LayersView.class).values().keySet()) {
+        for (String name : cluster.send(request("layers", choice), LayersView.class)
+                .values()
+                .keySet()) {
             ordered.computeIfAbsent(name, keys::get);
         }
         ordered.putAll(keys);
         return ordered;
     }
 
-    private Report all(ClusterClient cluster, OriginsView origins) {
+    private Report all(ClusterClient cluster, LayerChoice choice, OriginsView origins) {
+        LayerDescriptions descriptions = descriptions(cluster, origins);
         Table table = new Table("KEY", "VALUE", "FROM", "OVERRIDES");
         List<Map<String, Object>> values = new ArrayList<>();
         Map<String, KeyOrigin> keys =
-                program().isTextOnTerminal() ? inApplicationOrder(cluster, origins.keys()) : origins.keys();
+                program().isTextOnTerminal() ? inApplicationOrder(cluster, choice, origins.keys()) : origins.keys();
         keys.forEach((name, origin) -> {
             if (origin.from().isPresent() && origin.usedSpelling().isEmpty()) {
                 Map<Boolean, List<LayerValue>> byUse =
@@ -97,13 +136,23 @@ public final class ExplainCommand extends ClusterCommand {
                         String.join(", ", overridden));
                 Map<String, Object> json = json(origins, name, used);
                 json.put("overrides", overridden);
+                descriptions.of(name).ifPresent(description -> {
+                    json.putAll(json(description));
+                    if (program().isTextOnTerminal()) { // scripts expect one line for each key
+                        table.below(description
+                                .text()
+                                .lines()
+                                .map(line -> "# " + Escapes.line(line))
+                                .toList());
+                    }
+                });
                 values.add(json);
             }
         });
         return Report.done(table.toString(), Json.object("values", values));
     }
 
-    private Report one(ClusterClient cluster, OriginsView origins, String name) {
+    private Report one(ClusterClient cluster, LayerChoice choice, OriginsView origins, String name) {
         Map<String, KeyOrigin> keys = origins.keys();
         String folded = KeySpelling.folded(name);
         List<String> spellings = keys.keySet().stream()
@@ -115,8 +164,9 @@ public final class ExplainCommand extends ClusterCommand {
         }
         KeyOrigin origin = keys.get(name);
         if (origin == null) {
-            throw new RefusedException(
-                    Escapes.line("none of " + String.join(", ", origins.layers()) + " has the key " + name));
+            choice.warnings().forEach(program()::warn);
+            throw new RefusedException(Escapes.line("none of " + String.join(", ", origins.layers()) + " has the key "
+                    + name + " (layers " + choice.reason() + ")"));
         }
         cluster.awaitHistory();
         Table table = new Table("LAYER", "VALUE", "USED", "REVISION", "TIME", "AUTHOR", "REASON");
@@ -140,8 +190,35 @@ public final class ExplainCommand extends ClusterCommand {
         String note = origin.from().isPresent()
                 ? ""
                 : "none is used: a list comes whole from the highest layer that has any of its elements\n";
-        return Report.done(table.toString(), Json.object("key", name, "values", values))
+        Report report = Report.done(table.toString(), Json.object("key", name, "values", values))
                 .with(note, Json.object("otherSpellings", spellings));
+        return descriptions(cluster, origins)
+                .of(name)
+                .map(description -> report.with(lines(description), json(description)))
+                .orElse(report);
+    }
+
+    /** A parent without keys may be one that the user may not read. */
+    private static LayerDescriptions descriptions(ClusterClient cluster, OriginsView origins) {
+        return LayerDescriptions.read(origins.layers(), layer -> {
+            try {
+                return cluster.schema(layer).rules();
+            } catch (Problem e) {
+                if (e.type() != Problem.Type.DENIED) {
+                    throw e;
+                }
+                return Map.of();
+            }
+        });
+    }
+
+    private static String lines(DescriptionView description) {
+        return Escapes.line("description in " + description.layer() + ":") + "\n"
+                + Escapes.lines(description.text().lines().map(line -> "    # " + line));
+    }
+
+    private static Map<String, Object> json(DescriptionView description) {
+        return Json.object("description", description.text(), "describedIn", description.layer());
     }
 
     /** Absent if the history no longer has it, or cannot be fetched: values are explained in an outage too. */

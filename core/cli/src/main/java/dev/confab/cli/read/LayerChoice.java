@@ -1,0 +1,130 @@
+package dev.confab.cli.read;
+
+import dev.confab.cli.Report;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.BrowseMessages.LayerListView;
+import dev.confab.internal.api.message.BrowseMessages.LayerListsView;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.layers.LayerList;
+import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.NameList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The layers that {@code explain} shows, and where it has them from. Immutable.
+ *
+ * @param reason the source in words
+ * @param running what the nodes answered, if they were asked
+ */
+record LayerChoice(List<String> layers, Source source, String reason, Optional<LayerListsView> running) {
+
+    /** Their names are in the JSON. */
+    enum Source {
+        OPTION,
+        APPLICATIONS,
+        ASSUMED
+    }
+
+    static LayerChoice given(List<String> layers) {
+        return new LayerChoice(layers, Source.OPTION, "from --layers", Optional.empty());
+    }
+
+    /** Takes the list of the running applications if they agree, and otherwise assumes the parents. */
+    static LayerChoice ask(ClusterClient cluster, String namespace) {
+        try {
+            return of(namespace, cluster.send(request(namespace), LayerListsView.class));
+        } catch (Problem e) {
+            String why = switch (e.type()) {
+                case NOT_FOUND -> "this node's release cannot ask the applications";
+                case UNAVAILABLE, LIMIT_EXCEEDED -> "the applications could not be asked";
+                default -> throw e;
+            };
+            return assumed(namespace, why, Optional.empty());
+        }
+    }
+
+    private static ApiRequest request(String namespace) {
+        return ApiRequest.inNamespace("GET", "layer-lists", namespace);
+    }
+
+    static LayerChoice of(String namespace, LayerListsView running) {
+        if (running.lists().size() == 1) {
+            LayerListView list = running.lists().get(0);
+            return new LayerChoice(
+                    list.layers(), Source.APPLICATIONS, "as reported by " + names(list), Optional.of(running));
+        }
+        String why = running.lists().isEmpty()
+                ? "no running application reported its layers; --layers takes others"
+                : "the running applications have different layers";
+        return assumed(namespace, why, Optional.of(running));
+    }
+
+    private static LayerChoice assumed(String namespace, String why, Optional<LayerListsView> running) {
+        return new LayerChoice(LayerList.usual(namespace), Source.ASSUMED, "assumed: " + why, running);
+    }
+
+    /** Empty for the usual layers, so that a node of any release takes the request. */
+    List<String> parameters() {
+        return LayerList.added(layers).isEmpty() ? List.of() : layers;
+    }
+
+    /** Names the layers that were read, which may be fewer than these, and their source. */
+    Report addTo(Report report, List<String> read) {
+        Map<String, Object> json = Json.object(
+                "layers", read,
+                "layersFrom", source.name().toLowerCase(Locale.ROOT),
+                "running", running);
+        return report.with(Escapes.line("layers: " + describe(read)) + "\n", json)
+                .withWarnings(warnings());
+    }
+
+    private String describe(List<String> read) {
+        List<String> leftOut =
+                layers.stream().filter(layer -> !read.contains(layer)).toList();
+        return String.join(", ", read) + " (" + reason
+                + (leftOut.isEmpty() ? "" : "; without " + String.join(", ", leftOut)) + ")";
+    }
+
+    /** What may give an application other values than these layers have. */
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        running.ifPresent(answer -> {
+            for (LayerListView list : answer.lists()) {
+                if (source == Source.ASSUMED) {
+                    warnings.add("for " + names(list) + ", add --layers " + argument(list.layers()));
+                }
+                if (list.unreadable() > 0) {
+                    warnings.add("you may not read " + list.unreadable() + " of the layers of " + names(list)
+                            + ", which may have other values");
+                }
+            }
+            if (answer.silent() > 0) {
+                warnings.add(nodes(answer.silent()) + " did not answer, and may have other layers");
+            }
+            if (answer.older() > 0 && !parameters().isEmpty()) {
+                warnings.add(nodes(answer.older()) + " of an older release cannot have added layers");
+            }
+        });
+        return warnings;
+    }
+
+    /** Users name the layers, so the shell must not read them as anything else. */
+    private static String argument(List<String> layers) {
+        String text = String.join(",", layers);
+        return text.matches("[\\w./,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+    }
+
+    private static String names(LayerListView list) {
+        return list.applications().isEmpty() ? "a running application" : NameList.of(list.applications());
+    }
+
+    private static String nodes(long count) {
+        return count + (count == 1 ? " node" : " nodes");
+    }
+}
