@@ -6,6 +6,15 @@ const WORD = /"(?:[^"\\]|\\.)*"|(?:(?!; )[^ ,"])+/g;
 
 const ATTRIBUTE = new RegExp(`([a-z-]+)=((?:${WORD.source}|,)+)`, 'g');
 
+const RULE = /(?:"(?:[^"\\]|\\.)*"|(?!; )[^"])+/g;
+
+/** Returns what those rules demand of a value. */
+export const withoutDescriptions = (rules = '') =>
+    [...rules.matchAll(RULE)]
+        .map(([rule]) => rule.replace(ATTRIBUTE, (whole, name) => (name === 'description' ? '' : whole)).trim())
+        .filter(Boolean)
+        .join('; ');
+
 /** @param {string} word */
 const unquoted = (word) => (word.startsWith('"') ? word.slice(1, -1).replace(/\\(.)/g, (_, next) => (next === 'n' ? '\n' : next)) : word);
 

@@ -76,8 +76,15 @@ export function value(key, text, reveal) {
 /** @param {string} key @param {Reveal} reveal */
 export const revealButton = (key, reveal) => button('Show', () => reveal(key), { class: 'small', 'aria-label': `Show ${key}` });
 
-/** @param {string} key */
-export const keyName = (key) => h('code', null, marked(key));
+/** It may break after each dot, by elements that a copy of the text does not have. @param {string} key */
+export const keyName = (key) =>
+    h(
+        'code',
+        null,
+        marked(key).map((part) =>
+            typeof part === 'string' ? part.split('.').map((word, i) => [i > 0 && ['.', h('wbr', null)], word]) : part,
+        ),
+    );
 
 /** What stands against a write, and what it would end. @param {Api['Tried']} tried */
 export function verdict(tried) {

@@ -30,6 +30,7 @@ export class Cluster {
     home = fs.mkdtempSync(path.join(os.tmpdir(), 'confab-console-'));
     environment = { PATH: process.env.PATH, HOME: this.home, TMPDIR: this.home };
     processes = [];
+    seed = nodeAddress(0);
 
     /** The index of the node to which the proxy leads. */
     backend = 0;

@@ -11,14 +11,14 @@ const READ_MAX = 20;
 
 /**
  * Returns a function that finds the proposals for a key, there or in the layer that it comes from, and how many older ones were not read.
- * @param {string} ns
+ * @param {string[]} layers the highest first
  */
-export function useProposed(ns) {
+export function useProposed(layers) {
     const pending = useApi('PendingList', root ? 'pending' : '').data?.pending ?? [];
     const open = pending
         .flatMap((each) => {
             const name = 'key' in each && nameAt(each);
-            return name && (name.prefix === 'global' || covers(name.prefix, ns)) ? [{ name, revision: each.revision }] : [];
+            return name && layers.some((layer) => covers(name.prefix, layer)) ? [{ name, revision: each.revision }] : [];
         })
         .sort((a, b) => b.revision - a.revision);
     const newest = open.slice(0, READ_MAX);
@@ -28,8 +28,7 @@ export function useProposed(ns) {
     /** @param {Api['Entry']} entry */
     function proposalsOf(entry) {
         /** @param {{namespace: string}} change */
-        const counts = ({ namespace }) =>
-            namespace === entry.layer || (covers(namespace, ns) && (entry.layer === 'global' || covers(entry.layer, namespace)));
+        const counts = ({ namespace }) => layers.slice(0, layers.indexOf(entry.layer) + 1).includes(namespace);
         return proposals.filter(({ list }) => replacedBy(list.filter(counts))(entry)).map(({ name }) => name);
     }
     return { proposalsOf, unread: open.length - newest.length };

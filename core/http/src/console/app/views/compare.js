@@ -6,7 +6,7 @@ import { addToDraft, draft, draftOf, unitsOf } from '../draft.js';
 import { listOf, readList, wholeList } from '../lists.js';
 import { copiedOrder } from '../order.js';
 import { useDraftRights } from '../proposals/rights.js';
-import { Form, all, count, field, go, link, loaded, muted, note, pages, row, submit } from '../ui.js';
+import { Form, all, button, count, field, go, link, loaded, muted, note, pages, row, submit } from '../ui.js';
 import { isHidden, isSealed, keyName } from '../values.js';
 
 /** @param {import('../ui.js').ViewProps} props */
@@ -49,7 +49,7 @@ const idOf = ({ keys }) => keys.join('\n') + '\n';
 function Pair({ difference, lists, base, reveal }) {
     const { namespace, to: source, sealed, changes: list, moves = [] } = difference;
     const { missing } = useDraftRights([namespace]);
-    const [chosen, choose] = useState(/** @type {string[]} */ ([]));
+    const [chosen, choose] = useState(/** @type {Set<string>} */ (new Set()));
     const drafted = unitsOf(draft.use().filter((change) => change.namespace === namespace)).length;
     const obstacle = missing ?? (sealed && 'Sealed values always differ, and cannot be copied');
 
@@ -60,19 +60,18 @@ function Pair({ difference, lists, base, reveal }) {
     /** A masked value is fetched whole, so that no mask is copied. */
     async function copy() {
         const keys = list
-            .filter(({ key }) => chosen.includes(key) && !listOf(lists, key))
+            .filter(({ key }) => chosen.has(key) && !listOf(lists, key))
             .map(async ({ key, after }) =>
                 after && isHidden(after) ? { key, value: await wholeValue(source, key), mask: after } : { key, value: after ?? null },
             );
-        const wholes = chosen.filter((name) => lists?.includes(name)).map(async (name) => wholeList(name, await readList(source, name)));
+        const wholes = [...chosen]
+            .filter((name) => lists?.includes(name))
+            .map(async (name) => wholeList(name, await readList(source, name)));
         const values = (await Promise.all([...keys, ...wholes])).flat();
-        const copied = new Set([
-            ...values.map(({ key }) => key),
-            ...moves.filter((move) => chosen.includes(idOf(move))).flatMap(presentKeys),
-        ]);
+        const copied = new Set([...values.map(({ key }) => key), ...moves.filter((move) => chosen.has(idOf(move))).flatMap(presentKeys)]);
         const order = await copiedOrder(source, namespace, (key) => copied.has(key));
         addToDraft({ namespace, base, seen: draftOf(namespace).filter((change) => change.order) }, [...values, ...order]);
-        choose([]);
+        choose(new Set());
     }
 
     /** @param {string} unit @param {Children} text @param {boolean} disabled */
@@ -83,15 +82,22 @@ function Pair({ difference, lists, base, reveal }) {
             h('input', {
                 type: 'checkbox',
                 disabled,
-                checked: chosen.includes(unit),
-                onChange: () => choose(chosen.includes(unit) ? chosen.filter((other) => other !== unit) : [...chosen, unit]),
+                checked: chosen.has(unit),
+                onChange: () => choose(new Set(chosen.has(unit) ? [...chosen].filter((other) => other !== unit) : [...chosen, unit])),
             }),
             h('div', null, text),
         );
     /** The items of a list are chosen together. @param {Api['Change']} change */
-    const name = ({ key, after = '' }) => choice(listOf(lists, key) ?? key, keyName(key), Boolean(obstacle) || isSealed(after));
+    const unitOf = ({ key }) => listOf(lists, key) ?? key;
+    /** @param {Api['Change']} change */
+    const isCopyable = ({ after = '' }) => !obstacle && !isSealed(after);
+    /** @param {Api['Change']} change */
+    const name = (change) => choice(unitOf(change), keyName(change.key), !isCopyable(change));
     /** The place of an added key comes with its value. @param {import('../changes.js').Move} move */
     const moved = (move) => (presentKeys(move).length > 0 ? choice(idOf(move), movedKeys(move), Boolean(missing)) : movedKeys(move));
+    // Also the rows that are not shown yet.
+    const units = [...list.filter(isCopyable).map(unitOf), ...moves.filter((move) => !missing && presentKeys(move).length > 0).map(idOf)];
+    const isAllChosen = units.length > 0 && units.every((unit) => chosen.has(unit));
     return h(
         'section',
         { class: 'card' },
@@ -99,9 +105,16 @@ function Pair({ difference, lists, base, reveal }) {
             Form,
             { onSubmit: copy },
             h('h2', null, namespace),
+            row(
+                button(isAllChosen ? 'Choose none' : 'Choose all', () => choose(new Set(isAllChosen ? [] : units)), {
+                    class: 'small',
+                    disabled: units.length === 0,
+                }),
+                chosen.size > 0 && muted(`${chosen.size} of ${new Set(units).size} chosen`),
+            ),
             h(Changes, { difference, reveal: (key) => reveal(key, namespace), name, moved, titles: [namespace, source] }),
             row(
-                submit('Copy the chosen keys into the draft', chosen.length === 0),
+                submit('Copy the chosen keys into the draft', chosen.size === 0),
                 muted(obstacle),
                 drafted > 0 && link(`Review ${count(drafted, 'change')}`, 'draft'),
             ),

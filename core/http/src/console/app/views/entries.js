@@ -1,15 +1,18 @@
 // The keys and lists that the applications of a namespace see.
 import { h, useState } from '../preact.js';
 import { Problem, useApi } from '../api.js';
+import { withoutDescriptions } from '../choices.js';
 import { addToDraft, draft, replacedBy, unitsOf } from '../draft.js';
 import { isInList, itemsOf, listOf, wholeList } from '../lists.js';
 import { withMasks } from '../masks.js';
 import { useProposed } from '../proposals/marks.js';
 import { useDraftRights } from '../proposals/rights.js';
 import { Form, address, all, authorship, badge, button, count, go, link, loaded, muted, note, pages, row, table, time } from '../ui.js';
-import { value } from '../values.js';
+import { keyName, value } from '../values.js';
 import { useWork } from '../work.js';
+import { DescribeButton, DescriptionEditor, description, descriptionOf } from './description.js';
 import { KeyEditor } from './key.js';
+import { LayerNotice, SURVEY_MILLIS, useLayers } from './layers.js';
 import { ListEditor, beginListEdit } from './list.js';
 import { OrderedKeys } from './ordered.js';
 import { Uptake } from './uptake.js';
@@ -17,19 +20,21 @@ import { Uptake } from './uptake.js';
 /** @param {{at: Record<string, string>, hasChildren: boolean}} props */
 export function Entries({ at, hasChildren }) {
     const { ns } = at;
-    const query = { namespaceName: ns, filter: at.filter, after: at.after };
+    const layering = useLayers(at);
+    const query = { namespaceName: ns, layer: layering.layer, filter: at.filter, after: at.after };
     const page = useApi('Entries', 'entries/-', { query });
-    const usage = useApi('Usage', page.data && !at.order ? 'usage/-' : '', {
+    // The readers wait for the layers, or all nodes would be asked for them twice.
+    const usage = useApi('Usage', page.data && !at.order && layering.source !== 'asking' ? 'usage/-' : '', {
         query,
-        everyMillis: 30_000,
+        everyMillis: SURVEY_MILLIS,
         dependsOn: page.data?.entries.map(({ key, layer }) => [key, layer]),
     }).data;
     const rollouts = useApi('Rollouts', 'rollouts', { query: { open: true } }).data?.rollouts ?? [];
-    const { proposalsOf, unread } = useProposed(ns);
+    const { proposalsOf, unread } = useProposed(layering.layers);
     const { missing, mustPropose } = useDraftRights([ns]);
     const drafted = draft.use().filter((change) => change.namespace === ns);
     const isDrafted = replacedBy(drafted);
-    const [editor, edit] = useEditor(ns);
+    const [editor, edit] = useEditor(ns, Boolean(layering.running?.older));
     const base = page.data?.position ?? '';
     const origin = { namespace: ns, base, seen: [] };
     const needsWrite = { disabled: Boolean(missing) || !base, title: missing };
@@ -38,21 +43,27 @@ export function Entries({ at, hasChildren }) {
     const shown = (entry) =>
         all(value(entry.key, entry.value, page.reveal), entry.cut && muted('and more'), entry.temporary && badge('warn', 'temporary'));
 
-    /** @param {Row} row */
-    function cells({ list, entries }) {
+    /** @param {Api['Entries']} data @param {Row} row */
+    function cells(data, { list, entries }) {
+        const described = descriptionOf(data, list ?? entries[0].key);
         const entry = entries.reduce((a, b) => (b.changed.revision > a.changed.revision ? b : a));
         const { key, layer } = entry;
         const own = drafted.filter((each) => (list ? isInList(list, each.key) : each.key === key));
         const begin = async () => {
             const seen = await withMasks(ns, own);
-            edit(list ? await beginListEdit({ ...origin, seen }, list, layer) : { ...origin, seen, entry, key });
+            edit(list ? await beginListEdit({ ...origin, seen }, list, layer) : { ...origin, seen, entry, key, description: described });
         };
         /** @param {string} text @param {() => unknown} onSubmit */
         const change = (text, onSubmit) =>
             h(Form, { onSubmit }, h('button', { ...needsWrite, class: 'small', 'aria-label': `${text} ${list ?? key}` }, text));
         return [
-            all(list ? h('code', null, list) : link(h('code', null, key), 'history', { ns: layer, key }), muted(entry.rule)),
-            all(list ? items(list, entries) : shown(entry), entries.some(isDrafted) && badge('info', 'in the draft'), marks(entries)),
+            all(
+                list ? keyName(list) : link(keyName(key), 'history', { ns: layer, key }),
+                h(DescribeButton, { page: data, ns, name: list ?? key, layer, edit }),
+                muted(withoutDescriptions(entry.rule)),
+                description(described),
+            ),
+            all(list ? items(data, list, entries) : shown(entry), entries.some(isDrafted) && badge('info', 'in the draft'), marks(entries)),
             all(
                 layer === ns ? 'here' : link(layer, 'browse', { ns: layer }),
                 entry.overrides.length > 0 && muted(`over ${entry.overrides.join(', ')}`),
@@ -76,11 +87,17 @@ export function Entries({ at, hasChildren }) {
         ];
     }
 
-    /** @param {string} list @param {Api['Entry'][]} entries */
-    function items(list, entries) {
-        const isPartial = at.filter || [at.after, page.data?.next].some((edge) => edge && isInList(list, edge));
+    /** @param {Api['Entries']} data @param {string} list @param {Api['Entry'][]} entries */
+    function items(data, list, entries) {
+        const isPartial = at.filter || [at.after, data.next].some((edge) => edge && isInList(list, edge));
         /** @param {Api['Entry'] & {rest: string}} field */
-        const line = (field) => h('div', null, field.rest && `${field.rest.replace(/^\./, '')}: `, shown(field));
+        const line = (field) =>
+            h('div', null, field.rest && `${field.rest.replace(/^\./, '')}: `, shown(field), field.key !== list && aboutItem(field));
+        /** @param {Api['Entry']} field */
+        const aboutItem = ({ key, layer }) => {
+            const found = descriptionOf(data, key);
+            return found && all(h(DescribeButton, { page: data, ns, name: key, layer, edit }), description(found));
+        };
         const numbered = itemsOf(list, entries);
         return [
             h(
@@ -99,7 +116,7 @@ export function Entries({ at, hasChildren }) {
         row(
             h(
                 Form,
-                { onSubmit: ({ filter }) => go('browse', { ns, filter: filter || null, order: at.order }) },
+                { onSubmit: ({ filter }) => go('browse', { ns, filter: filter || null, order: at.order, layers: at.layers }) },
                 h('input', {
                     type: 'search',
                     name: 'filter',
@@ -114,9 +131,10 @@ export function Entries({ at, hasChildren }) {
             button('Edit as properties', () => go('text', { ns, format: 'properties' }), needsWrite),
             link('History', 'history', { ns }),
             at.order
-                ? link('Sort by name', 'browse', { ns, filter: at.filter })
-                : link('Show the application’s order', 'browse', { ns, filter: at.filter, order: 'application' }),
+                ? link('Sort by name', 'browse', { ns, filter: at.filter, layers: at.layers })
+                : link('Show the application’s order', 'browse', { ns, filter: at.filter, order: 'application', layers: at.layers }),
         ),
+        h(LayerNotice, { at, shown: layering }),
         missing && page.data && note('info', `Read only: ${missing}.`),
         mustPropose && page.data && note('info', 'You may propose changes here. Somebody with WRITE approves them.'),
         drafted.length > 0 &&
@@ -126,28 +144,32 @@ export function Entries({ at, hasChildren }) {
                 link(mustPropose ? 'Review and propose' : 'Review and save', 'draft'),
             ),
         rollouts
-            .filter((each) => each.namespaces.some((name) => name === 'global' || `${ns}/`.startsWith(`${name}/`)))
+            .filter((each) => each.namespaces.some((name) => layering.layers.includes(name)))
             .map(({ id, progress, audience }) =>
                 note('warn', link(`Rollout ${id}`, 'rollout', { id }), ` is ${progress}, so some ${audience} get other values.`),
             ),
         unread > 0 && note('info', `The keys of ${count(unread, 'older proposal')} are not marked. `, link('Open proposals', 'browse')),
-        loaded(page, ({ entries, lists, unreadableLayers, next }) => [
-            unreadableLayers.length > 0 &&
-                note('warn', `Applications also get the values of ${unreadableLayers.join(', ')}, which you may not read.`),
+        loaded(page, (data) => [
+            data.unreadableLayers.length > 0 &&
+                note('warn', `Applications also get the values of ${data.unreadableLayers.join(', ')}, which you may not read.`),
             at.order
-                ? h(OrderedKeys, { ns, filter: at.filter, unreadableLayers })
-                : table(
-                      ['Key', 'Value', 'Layer', 'Changed', 'Read by', 'Actions'],
-                      rowsOf(entries, lists).map(cells),
-                      at.filter ? 'No key has this text. Try a shorter one.' : 'There are no keys here yet. Add the first one above.',
+                ? h(OrderedKeys, { at, layer: layering.layer, unreadableLayers: data.unreadableLayers })
+                : h(
+                      'div',
+                      { class: 'entries' },
+                      table(
+                          ['Key', 'Value', 'Layer', 'Changed', 'Read by', 'Actions'],
+                          rowsOf(data.entries, data.lists).map((each) => cells(data, each)),
+                          at.filter ? 'No key has this text. Try a shorter one.' : 'There are no keys here yet. Add the first one above.',
+                      ),
                   ),
             usage?.keys.some((each) => each.onlyWatching?.length) &&
                 row(
                     muted('“Only watched”: the application has bound no bean to the key. Its code may still read it from the Environment.'),
                 ),
-            !at.order && pages('browse', at, 'after', next),
+            !at.order && pages('browse', at, 'after', data.next),
         ]),
-        page.data && h(Uptake, { ns }),
+        page.data && h(Uptake, { ns, layer: layering.layer }),
         editor,
     );
 }
@@ -177,10 +199,10 @@ function rowsOf(entries, lists) {
     return [...rows.values()];
 }
 
-/** @typedef {import('./key.js').KeyEdit | import('./list.js').ListEdit} Edit */
+/** @typedef {import('./key.js').KeyEdit | import('./list.js').ListEdit | import('./description.js').DescriptionEdit} Edit */
 
-/** Returns the open dialog, and a function that opens one. @param {string} ns @returns {[Children, (edit: Edit) => void]} */
-function useEditor(ns) {
+/** Returns the open dialog, and a function that opens one. @param {string} ns @param {boolean} hasOlderNodes @returns {[Children, (edit: Edit) => void]} */
+function useEditor(ns, hasOlderNodes) {
     const [opened, open] = useState(/** @type {Edit | null} */ (null));
     const [edit, onChange] = useWork(address('browse', { ns }), `an edit in ${ns}`, opened);
     const onClose = () => {
@@ -188,8 +210,12 @@ function useEditor(ns) {
         open(null);
     };
     const props = { isTyped: edit !== opened, onChange, onClose };
-    return [
-        edit && ('items' in edit ? h(ListEditor, { ...props, edit }) : h(KeyEditor, { ...props, edit })),
-        (next) => open((old) => old ?? next),
-    ];
+    /** @param {Edit} edit */
+    function dialog(edit) {
+        if ('described' in edit) {
+            return h(DescriptionEditor, { ...props, edit, hasOlderNodes });
+        }
+        return 'items' in edit ? h(ListEditor, { ...props, edit }) : h(KeyEditor, { ...props, edit });
+    }
+    return [edit && dialog(edit), (next) => open((old) => old ?? next)];
 }

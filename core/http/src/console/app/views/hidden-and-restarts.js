@@ -5,7 +5,7 @@ const NAMES_MAX = 5;
 const NEEDS_RESTART = 'needs a restart';
 
 /** @param {string[]} all */
-function names(all) {
+export function names(all) {
     const sorted = [...new Set(all)].sort();
     return sorted.slice(0, NAMES_MAX).join(', ') + (sorted.length > NAMES_MAX ? ` and ${sorted.length - NAMES_MAX} more` : '');
 }

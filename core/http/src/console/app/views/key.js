@@ -1,14 +1,15 @@
 // Edits one value into the draft. A masked or cut text never gets into the field, so it cannot be saved.
 import { h, useState } from '../preact.js';
 import { wholeValue } from '../api.js';
-import { choiceField, choicesOf } from '../choices.js';
+import { choiceField, choicesOf, withoutDescriptions } from '../choices.js';
 import { addToDraft } from '../draft.js';
 import { Dialog, button, field, muted, note, row } from '../ui.js';
 import { ENTER_HINT, isHidden, isOneLine, isSealed, valueArea } from '../values.js';
+import { description } from './description.js';
 
 /**
  * @typedef {{namespace: string, base: string, seen: import('../draft.js').Change[]}} Origin
- * @typedef {Origin & {entry?: Api['Entry'], key: string, text?: string, isEscaped?: boolean}} KeyEdit
+ * @typedef {Origin & {entry?: Api['Entry'], key: string, text?: string, isEscaped?: boolean, description?: Api['Description']}} KeyEdit
  */
 
 /** @param {{edit: KeyEdit, isTyped: boolean, onChange: (edit: KeyEdit) => void, onClose: () => void}} props */
@@ -62,7 +63,8 @@ export function KeyEditor({ edit, isTyped, onChange, onClose }) {
                 }),
                 'It has no placeholder: store each ${ as $${',
             ),
-        muted(entry?.rule),
+        muted(withoutDescriptions(entry?.rule)),
+        description(edit.description),
         entry &&
             whole === undefined &&
             !text &&

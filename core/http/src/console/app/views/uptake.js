@@ -7,18 +7,18 @@ import { hider, isAmongHidden, restartState } from './hidden-and-restarts.js';
 
 const ROWS_MAX = 50;
 
-/** @param {{ns: string}} props */
-export function Uptake({ ns }) {
+/** @param {{ns: string, layer?: string[]}} props */
+export function Uptake({ ns, layer }) {
     const right = useApi('MissingRight', 'rights', { query: { namespace: '*', right: 'READ' } }).data;
     const [found, setFound] = useState(/** @type {Children} */ (null));
     async function onSubmit() {
         setFound(null);
         const [status, origins] = await Promise.all([
             send('Status', 'status'),
-            send('Origins', 'origins/-', { query: { namespaceName: ns } }),
+            send('Origins', 'origins/-', { query: { namespaceName: ns, layer } }),
         ]);
         const answers = await Promise.all(
-            origins.layers.map((layer) => send('HiddenKeys', 'hidden-keys/-', { query: { namespaceName: layer } })),
+            origins.layers.map((name) => send('HiddenKeys', 'hidden-keys/-', { query: { namespaceName: name } })),
         );
         setFound(
             findings(

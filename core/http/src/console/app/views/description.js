@@ -1,0 +1,74 @@
+// Shows and edits what a schema says of a key. An edit is saved at once, since it changes no value.
+import { h } from '../preact.js';
+import { refresh, send } from '../api.js';
+import { Dialog, Shortened, area, button, muted, note, row } from '../ui.js';
+
+const CHARS_MAX = 300;
+
+/**
+ * @typedef {object} DescriptionEdit
+ * @property {string} described a key, or the name of a list
+ * @property {string} text
+ * @property {string} layer whose schema gets it
+ * @property {string[]} layers those to choose from
+ * @property {string[]} sealedLayers
+ * @property {string} base the position that the user saw
+ */
+
+/** @param {Api['Entries']} page @param {string} key */
+export const descriptionOf = (page, key) => page.descriptions?.find((each) => each.key === key);
+
+/** @param {Api['Description'] | undefined} found */
+export function description(found) {
+    /** @param {number} shown */
+    const show = (shown) => h('div', { class: 'muted description', title: `Described in ${found?.layer}` }, found?.text.slice(0, shown));
+    return found && h(Shortened, { total: found.text.length, first: CHARS_MAX, noun: 'character', show });
+}
+
+/**
+ * A button for those who may change the schema of the namespace, or of the layer that describes the key or has its value.
+ * @param {{page: Api['Entries'], ns: string, name: string, layer: string, edit: (edit: DescriptionEdit) => void}} props
+ */
+export function DescribeButton({ page, ns, name, layer, edit }) {
+    const { describableLayers = [], sealedLayers = [], position } = page;
+    const present = descriptionOf(page, name);
+    const layers = [...new Set([present?.layer ?? layer, ns])].filter((each) => describableLayers.includes(each));
+    const begin = () => edit({ described: name, text: present?.text ?? '', layer: layers[0], layers, sealedLayers, base: position });
+    return layers.length > 0
+        ? button('', begin, { class: 'describe', title: 'Edit the description', 'aria-label': `Describe ${name}` })
+        : null;
+}
+
+/** @param {{edit: DescriptionEdit, hasOlderNodes: boolean, isTyped: boolean, onChange: (edit: DescriptionEdit) => void, onClose: () => void}} props */
+export function DescriptionEditor({ edit, hasOlderNodes, isTyped, onChange, onClose }) {
+    const { described, text, layer, layers, sealedLayers, base } = edit;
+    async function onSubmit() {
+        const query = { namespaceName: layer, key: described };
+        refresh((await send('Written', 'descriptions/-', { method: 'PUT', query, body: { text }, ifMatch: base })).position);
+    }
+    /** @param {string} name */
+    const choice = (name) =>
+        h(
+            'label',
+            null,
+            h('input', { type: 'radio', name: 'layer', checked: name === layer, onChange: () => onChange({ ...edit, layer: name }) }),
+            name,
+        );
+    return h(
+        Dialog,
+        { title: described, action: 'Save the description', isTyped, onClose, onSubmit },
+        area('Description', {
+            class: 'prose',
+            rows: 5,
+            spellcheck: true,
+            value: text,
+            onInput: (event) => onChange({ ...edit, text: event.currentTarget.value }),
+        }),
+        row('In the schema of', layers.length > 1 ? layers.map(choice) : h('strong', null, layer)),
+        sealedLayers.includes(layer)
+            ? note('warn', `The values of ${layer} are sealed, but descriptions are not encrypted. Write no secret here.`)
+            : muted('A description is neither encrypted nor masked. An empty one is removed.'),
+        hasOlderNodes &&
+            note('warn', 'Some nodes are older than 0.8.0. Such an agent writes a described number or boolean as text, unless its rule has a type.'),
+    );
+}
