@@ -24,6 +24,9 @@ export const row = (...children) => h('div', { class: 'row' }, ...children);
 /** @param {Children[]} children */
 export const muted = (...children) => h('div', { class: 'muted' }, ...children);
 
+/** Lets a line break after each separator, by elements that a copy of the text does not have. @param {string} text @param {string} separator */
+export const breakable = (text, separator) => text.split(separator).map((word, i) => [i > 0 && [separator, h('wbr', null)], word]);
+
 /** @param {'good' | 'warn' | 'bad' | 'info'} tone @param {Children[]} children */
 export const note = (tone, ...children) => h('div', { class: `note ${tone}`, role: tone === 'bad' ? 'alert' : 'status' }, ...children);
 

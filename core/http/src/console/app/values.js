@@ -1,7 +1,7 @@
 // Values and dry runs as people read them.
 import { h } from './preact.js';
 import { Problem } from './api.js';
-import { Shortened, all, area, badge, button, link, muted, note, time } from './ui.js';
+import { Shortened, all, area, badge, breakable, button, link, muted, note, time } from './ui.js';
 import { marked } from './unseen.js';
 
 const CHARS_MAX = 2000;
@@ -76,14 +76,12 @@ export function value(key, text, reveal) {
 /** @param {string} key @param {Reveal} reveal */
 export const revealButton = (key, reveal) => button('Show', () => reveal(key), { class: 'small', 'aria-label': `Show ${key}` });
 
-/** It may break after each dot, by elements that a copy of the text does not have. @param {string} key */
+/** @param {string} key */
 export const keyName = (key) =>
     h(
         'code',
         null,
-        marked(key).map((part) =>
-            typeof part === 'string' ? part.split('.').map((word, i) => [i > 0 && ['.', h('wbr', null)], word]) : part,
-        ),
+        marked(key).map((part) => (typeof part === 'string' ? breakable(part, '.') : part)),
     );
 
 /** What stands against a write, and what it would end. @param {Api['Tried']} tried */

@@ -113,7 +113,7 @@ describe('layers and descriptions', { timeout: 600_000 }, () => {
         await cluster.api('PUT schemas/prod/acme', { rules: { retries: 'type=integer description="<b>How; often</b>"' } });
         await cluster.api(`PUT schemas/${ORDERS}`, { rules: { ratio: mark } });
         const rita = await logIn('rita', `browse?ns=${ORDERS}`);
-        await rita.sees('retries<b>How; often</b>5here', 'ratiotype=decimal1.0', 'As reported');
+        await rita.sees('retries<b>How; often</b> (from prod/acme)5here', 'ratiotype=decimal1.0', 'As reported');
         assert.equal(await rita.control('Describe retries').count(), 0);
 
         const alice = await logIn('alice', `browse?ns=${ORDERS}`);

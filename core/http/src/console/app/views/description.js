@@ -18,10 +18,11 @@ const CHARS_MAX = 300;
 /** @param {Api['Entries']} page @param {string} key */
 export const descriptionOf = (page, key) => page.descriptions?.find((each) => each.key === key);
 
-/** @param {Api['Description'] | undefined} found */
-export function description(found) {
+/** Names its layer if that is another than the value's. @param {Api['Description'] | undefined} found @param {string} layer */
+export function description(found, layer) {
+    const source = found?.layer !== layer && h('i', null, ` (from ${found?.layer})`);
     /** @param {number} shown */
-    const show = (shown) => h('div', { class: 'muted description', title: `Described in ${found?.layer}` }, found?.text.slice(0, shown));
+    const show = (shown) => h('div', { class: 'muted description' }, found?.text.slice(0, shown), source);
     return found && h(Shortened, { total: found.text.length, first: CHARS_MAX, noun: 'character', show });
 }
 
@@ -69,6 +70,9 @@ export function DescriptionEditor({ edit, hasOlderNodes, isTyped, onChange, onCl
             ? note('warn', `The values of ${layer} are sealed, but descriptions are not encrypted. Write no secret here.`)
             : muted('A description is neither encrypted nor masked. An empty one is removed.'),
         hasOlderNodes &&
-            note('warn', 'Some nodes are older than 0.8.0. Such an agent writes a described number or boolean as text, unless its rule has a type.'),
+            note(
+                'warn',
+                'Some nodes are older than 0.8.0. Such an agent writes a described number or boolean as text, unless its rule has a type.',
+            ),
     );
 }

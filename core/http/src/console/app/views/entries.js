@@ -7,7 +7,25 @@ import { isInList, itemsOf, listOf, wholeList } from '../lists.js';
 import { withMasks } from '../masks.js';
 import { useProposed } from '../proposals/marks.js';
 import { useDraftRights } from '../proposals/rights.js';
-import { Form, address, all, authorship, badge, button, count, go, link, loaded, muted, note, pages, row, table, time } from '../ui.js';
+import {
+    Form,
+    address,
+    all,
+    authorship,
+    badge,
+    breakable,
+    button,
+    count,
+    go,
+    link,
+    loaded,
+    muted,
+    note,
+    pages,
+    row,
+    table,
+    time,
+} from '../ui.js';
 import { keyName, value } from '../values.js';
 import { useWork } from '../work.js';
 import { DescribeButton, DescriptionEditor, description, descriptionOf } from './description.js';
@@ -61,12 +79,12 @@ export function Entries({ at, hasChildren }) {
                 list ? keyName(list) : link(keyName(key), 'history', { ns: layer, key }),
                 h(DescribeButton, { page: data, ns, name: list ?? key, layer, edit }),
                 muted(withoutDescriptions(entry.rule)),
-                description(described),
+                description(described, layer),
             ),
             all(list ? items(data, list, entries) : shown(entry), entries.some(isDrafted) && badge('info', 'in the draft'), marks(entries)),
             all(
-                layer === ns ? 'here' : link(layer, 'browse', { ns: layer }),
-                entry.overrides.length > 0 && muted(`over ${entry.overrides.join(', ')}`),
+                layer === ns ? 'here' : link(breakable(layer, '/'), 'browse', { ns: layer }),
+                entry.overrides.length > 0 && muted(breakable(`over ${entry.overrides.join(', ')}`, '/')),
             ),
             authorship(entry.changed),
             readers(usage, entries),
@@ -96,7 +114,7 @@ export function Entries({ at, hasChildren }) {
         /** @param {Api['Entry']} field */
         const aboutItem = ({ key, layer }) => {
             const found = descriptionOf(data, key);
-            return found && all(h(DescribeButton, { page: data, ns, name: key, layer, edit }), description(found));
+            return found && all(h(DescribeButton, { page: data, ns, name: key, layer, edit }), description(found, layer));
         };
         const numbered = itemsOf(list, entries);
         return [

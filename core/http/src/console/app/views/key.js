@@ -64,7 +64,7 @@ export function KeyEditor({ edit, isTyped, onChange, onClose }) {
                 'It has no placeholder: store each ${ as $${',
             ),
         muted(withoutDescriptions(entry?.rule)),
-        description(edit.description),
+        description(edit.description, edit.namespace),
         entry &&
             whole === undefined &&
             !text &&
