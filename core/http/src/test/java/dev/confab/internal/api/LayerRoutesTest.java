@@ -7,7 +7,6 @@ import dev.confab.internal.api.message.BrowseMessages.DescriptionView;
 import dev.confab.internal.api.message.BrowseMessages.EntryPage;
 import dev.confab.internal.api.message.BrowseMessages.LayerListView;
 import dev.confab.internal.api.message.BrowseMessages.LayerListsView;
-import java.lang.ref.Reference;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,7 @@ final class LayerRoutesTest extends SharedCluster {
                         1,
                         List.of("gateway")));
         served.team.send("GET layer-lists/prod").is("403 denied");
-        Reference.reachabilityFence(map);
+        assertThat(map.namespaces()).isEqualTo(layers); // a node has the list while the map is reachable
     }
 
     @Test
