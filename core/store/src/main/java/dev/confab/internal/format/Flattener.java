@@ -66,7 +66,7 @@ final class Flattener {
         budget.leave();
     }
 
-    private static String join(String path, String name) {
+    static String join(String path, String name) {
         if (path.isBlank()) {
             return name;
         }

@@ -17,10 +17,12 @@ public final class ParsedFile {
     private static final int KEYS_SHOWN = 30;
 
     private final SourceText source;
+    private final ConfigFormat format;
     private final List<Document> documents;
 
-    private ParsedFile(SourceText source, List<Document> documents) {
+    private ParsedFile(SourceText source, ConfigFormat format, List<Document> documents) {
         this.source = source;
+        this.format = format;
         this.documents = documents;
     }
 
@@ -31,7 +33,7 @@ public final class ParsedFile {
             case YAML -> YamlReader.read(source);
             case JSON -> JsonReader.read(source);
         };
-        return new ParsedFile(source, documents);
+        return new ParsedFile(source, format, documents);
     }
 
     /** As {@link #read}, but takes properties in ISO-8859-1 or with repeated keys, as Java does, and warns of both. */
@@ -46,7 +48,7 @@ public final class ParsedFile {
         if (!repeated.isEmpty()) {
             warn.accept(name + " repeats " + shown(repeated) + "; the last value wins, so remove the earlier lines");
         }
-        return new ParsedFile(source, documents);
+        return new ParsedFile(source, format, documents);
     }
 
     /** As {@link ConfigFormat#parse}. */
@@ -59,6 +61,20 @@ public final class ParsedFile {
         return ProfileFilter.scalars(source, documents, new LinkedHashSet<>(profiles)).entrySet().stream()
                 .map(entry -> TypedValue.of(entry.getKey(), entry.getValue()))
                 .toList();
+    }
+
+    /** Reads the text again, so that comments have no effect on how values are read. */
+    public FileComments comments(List<String> profiles) {
+        if (format == ConfigFormat.JSON) {
+            return FileComments.NONE;
+        }
+        CommentedText text = new CommentedText(source.text());
+        Map<Document, List<KeyLine>> lines = format == ConfigFormat.YAML
+                ? YamlComments.read(source, documents, text)
+                : PropertiesComments.read(source, documents, text);
+        Set<String> given = new LinkedHashSet<>(profiles);
+        return new KeyComments(text, ProfileFilter.scalars(source, documents, given))
+                .collect(ProfileFilter.active(source, documents, given), lines);
     }
 
     /** The profiles that conditions name, and those that have a group; sorted. */

@@ -31,8 +31,17 @@ public final class ProfileFilter {
     }
 
     static Map<String, Scalar> scalars(SourceText source, List<Document> documents, Set<String> profiles) {
-        return new ProfileFilter(source)
-                .result(documents.stream().map(Document::values).toList(), profiles);
+        ProfileFilter filter = new ProfileFilter(source);
+        return Overlay.of(
+                source,
+                filter.active(documents, profiles).stream()
+                        .map(document -> filter.configuration(document.values()))
+                        .toList());
+    }
+
+    /** The documents that apply, in file order. */
+    static List<Document> active(SourceText source, List<Document> documents, Set<String> profiles) {
+        return new ProfileFilter(source).active(documents, profiles);
     }
 
     /** The profiles that conditions name, and those that have a group. */
@@ -48,23 +57,19 @@ public final class ProfileFilter {
         return names;
     }
 
-    private Map<String, Scalar> result(List<Map<String, Scalar>> documents, Set<String> profiles) {
+    private List<Document> active(List<Document> documents, Set<String> profiles) {
         List<Map<String, Scalar>> plain = new ArrayList<>();
-        for (Map<String, Scalar> document : documents) {
-            if (conditions(document).isEmpty()) {
-                plain.add(document);
+        for (Document document : documents) {
+            if (conditions(document.values()).isEmpty()) {
+                plain.add(document.values());
             } else {
-                document.forEach(this::requireNothingAboutProfiles);
+                document.values().forEach(this::requireNothingAboutProfiles);
             }
         }
         Set<String> active = ActiveProfiles.of(source, plain, profiles);
-        List<Map<String, Scalar>> applied = new ArrayList<>();
-        for (Map<String, Scalar> document : documents) {
-            if (isActive(conditions(document), active)) {
-                applied.add(configuration(document));
-            }
-        }
-        return Overlay.of(source, applied);
+        return documents.stream()
+                .filter(document -> isActive(conditions(document.values()), active))
+                .toList();
     }
 
     private List<Scalar> conditions(Map<String, Scalar> document) {

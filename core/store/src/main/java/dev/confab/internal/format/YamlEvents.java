@@ -99,14 +99,24 @@ final class YamlEvents {
     /** The span of a scalar, without the line breaks that end a block. Null for a key without a colon, as in <code>{word}</code>. */
     @Nullable
     Span span(Event scalar) {
-        int start = index(scalar.getStartMark().orElseThrow());
-        int end = index(scalar.getEndMark().orElseThrow());
+        int start = start(scalar);
+        int end = end(scalar);
         while (end > start && " \t\r\n".indexOf(source.text().charAt(end - 1)) >= 0) {
             end--;
         }
         boolean isKeyAlone =
                 start == end && start > 0 && ":-".indexOf(source.text().charAt(start - 1)) < 0;
         return isKeyAlone ? null : new Span(start, end);
+    }
+
+    /** The index of the first character of an event. */
+    int start(Event event) {
+        return index(event.getStartMark().orElseThrow());
+    }
+
+    /** The index after its last character. */
+    int end(Event event) {
+        return index(event.getEndMark().orElseThrow());
     }
 
     private int index(Mark mark) {
