@@ -2,6 +2,7 @@ package dev.confab.cli.types;
 
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.format.ConfigFormat;
+import dev.confab.internal.format.FileComments;
 import dev.confab.internal.format.ParsedFile;
 import dev.confab.internal.format.TypedValue;
 import dev.confab.sealing.PublicSealKey;
@@ -9,25 +10,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The values of a file for the active profiles, and their types. Immutable.
+ * The values of a file for the active profiles, with their types and comments. Immutable.
  *
  * @param types without those of sealed texts, which are unknown
  */
-public record ImportedFile(Map<String, String> values, List<TypedValue> types) {
+public record ImportedFile(Map<String, String> values, List<TypedValue> types, FileComments comments) {
 
     /** A properties file has no types. */
     public static ImportedFile of(ParsedFile file, ConfigFormat format, List<String> profiles) {
         Map<String, String> values = file.values(profiles);
         if (format == ConfigFormat.PROPERTIES) {
-            return new ImportedFile(values, List.of());
+            return new ImportedFile(values, List.of(), file.comments(profiles));
         }
         List<TypedValue> types = file.typedValues(profiles).stream()
                 .filter(value -> PublicSealKey.idOf(value.text()).isEmpty())
                 .toList();
-        return new ImportedFile(values, types);
+        return new ImportedFile(values, types, file.comments(profiles));
     }
 
-    /** Names the keys that lose their types in an import without rules; {@link TypedImport} is the one with rules. */
+    /** Names the keys that lose their types in an import without rules; {@link ImportWithRules} is the one with rules. */
     public void warnOfLostTypes(ClusterClient cluster, String namespace) {
         if (!types.isEmpty()) {
             TypeWarning.of(types, LayerSchemas.read(cluster, namespace)).ifPresent(cluster.program()::warn);

@@ -2,6 +2,7 @@ package dev.confab.cli.types;
 
 import dev.confab.internal.format.ScalarType;
 import dev.confab.internal.format.TypedValue;
+import dev.confab.internal.schema.Descriptions;
 import dev.confab.internal.schema.KeyPattern;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.schema.Spellings;
@@ -23,8 +24,7 @@ import java.util.stream.Stream;
  * mark, so that the next import can replace them; any other rule is at most made stricter. Used once.
  */
 final class TypeRules {
-    /** Stored in schemas, so it must not change. */
-    private static final String MARK = "description=\"import --keep-types\"";
+    private static final String MARK = "description=\"" + Descriptions.TYPE_MARK + "\"";
 
     private final Map<String, TypedValue> file = new LinkedHashMap<>();
     private final Set<String> keys;

@@ -7,17 +7,22 @@ import dev.confab.cli.TextInput;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.sealing.SealedOption;
+import dev.confab.cli.types.CommentRules;
+import dev.confab.cli.types.ImportWithRules;
+import dev.confab.cli.types.ImportWithRules.Kept;
 import dev.confab.cli.types.ImportedFile;
-import dev.confab.cli.types.TypedImport;
 import dev.confab.format.ConfigFormat;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.ImportBody;
+import dev.confab.internal.format.FileComments;
 import dev.confab.internal.format.ForeignContent;
 import dev.confab.internal.format.ParsedFile;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,6 +59,9 @@ public final class ImportCommand extends NamespaceWriteCommand {
     @Option(names = "--keep-types", description = "Store schema rules, so that an agent writes the file's types.")
     private boolean isKeepingTypes;
 
+    @Option(names = "--keep-comments", description = "Store the comment above or beside a key as its description.")
+    private boolean isKeepingComments;
+
     @Option(names = "--dry-run", description = "Show what would change, and why it would be refused; write nothing.")
     private boolean isDryRun;
 
@@ -66,15 +74,45 @@ public final class ImportCommand extends NamespaceWriteCommand {
     @Override
     protected Report run(ClusterClient cluster) {
         sealed.check(cluster, namespace);
+        if (isKeepingComments) {
+            requireNoSeal(cluster);
+        }
         ImportedFile imported = read();
         Map<String, String> values = imported.values();
         SealedOption.warnOfSealedTexts(cluster, namespace, values);
         warnOfTemporaryValues(cluster, values);
-        if (isKeepingTypes) {
-            return importWithRules(cluster, imported);
+        Map<String, ?> dropped = isKeepingComments ? Map.of() : warnOfLostComments(cluster, imported);
+        if (isKeepingTypes || isKeepingComments) {
+            return importWithRules(cluster, imported).with("", dropped);
         }
         imported.warnOfLostTypes(cluster, namespace);
-        return importValues(cluster, values);
+        return importValues(cluster, values).with("", dropped);
+    }
+
+    private void requireNoSeal(ClusterClient cluster) {
+        if (!isDryRun) {
+            cluster.sync(); // a lagging node may not know of the seal
+        }
+        if (cluster.sealKey(namespace).isPresent()) {
+            throw new RefusedException(namespace + " is under a sealed prefix, and descriptions are not encrypted;"
+                    + " nothing was written. Leave out --keep-comments");
+        }
+    }
+
+    /** Returns the notice as JSON. With {@code --json} it prints nothing, since a script may parse both streams as one. */
+    private Map<String, ?> warnOfLostComments(ClusterClient cluster, ImportedFile imported) {
+        FileComments comments = imported.comments();
+        if (comments.count() == 0) {
+            return Map.of();
+        }
+        if (!program().isJson()) {
+            boolean canKeep =
+                    !comments.byKey().isEmpty() && cluster.sealKey(namespace).isEmpty();
+            program()
+                    .warn("the import drops the file's comments"
+                            + (canKeep ? "; --keep-comments stores those of keys as their descriptions" : ""));
+        }
+        return Json.object("droppedComments", comments.count());
     }
 
     private Report importValues(ClusterClient cluster, Map<String, String> values) {
@@ -87,6 +125,10 @@ public final class ImportCommand extends NamespaceWriteCommand {
         if (!isReplacing) {
             approval.limitToNamedKeys();
         }
+        return commit(cluster, write, values);
+    }
+
+    private Report commit(ClusterClient cluster, ApiRequest write, Map<String, String> values) {
         return report(
                 cluster, approval.write(cluster, namespace, write), key -> isReplacing || values.containsKey(key));
     }
@@ -97,12 +139,14 @@ public final class ImportCommand extends NamespaceWriteCommand {
             if (!isDryRun) {
                 cluster.sync(); // what a lagging node has would end in a conflict
             }
-            TypedImport typed = new TypedImport(cluster, namespace, imported, isReplacing);
+            ImportWithRules planned = new ImportWithRules(cluster, namespace, imported, kept(), isReplacing);
             if (attempt == 1) {
-                typed.warning().ifPresent(program()::warn);
+                planned.warnings().forEach(program()::warn);
+                planned.comments().ifPresent(this::summarize);
             }
             try {
-                return write(cluster, typed);
+                return write(cluster, planned, imported.values())
+                        .with("", planned.comments().map(CommentRules::json).orElse(Map.of()));
             } catch (Problem e) {
                 if (!Written.isConflict(e)) {
                     throw e;
@@ -115,15 +159,32 @@ public final class ImportCommand extends NamespaceWriteCommand {
         }
     }
 
-    private Report write(ClusterClient cluster, TypedImport typed) {
-        ClusterClient.Outgoing outgoing = typed.outgoing();
-        ApiRequest write = writeOptions.addTo(typed.request(outgoing.checked(isDryRun)));
+    private Set<Kept> kept() {
+        Set<Kept> kept = EnumSet.noneOf(Kept.class);
+        if (isKeepingTypes) {
+            kept.add(Kept.TYPES);
+        }
+        if (isKeepingComments) {
+            kept.add(Kept.COMMENTS);
+        }
+        return kept;
+    }
+
+    private void summarize(CommentRules comments) {
+        if (!program().isJson()) {
+            comments.summary().forEach(line -> program().complain(Escapes.line(line)));
+        }
+    }
+
+    private Report write(ClusterClient cluster, ImportWithRules planned, Map<String, String> values) {
+        ClusterClient.Outgoing outgoing = planned.outgoing();
+        ApiRequest write = writeOptions.addTo(planned.request(outgoing.checked(isDryRun)));
         if (isDryRun) {
             DryRunView dryRun = cluster.dryRun(write);
             return DryRunReport.of(cluster.program(), dryRun, outgoing.refusal())
                     .with("", changesAndRules(dryRun.differences()));
         }
-        return report(cluster, approval.write(cluster, namespace, write));
+        return commit(cluster, write, values);
     }
 
     /** A rule has the name of its key, so a script could not tell them apart in one list. */
@@ -139,6 +200,9 @@ public final class ImportCommand extends NamespaceWriteCommand {
         ConfigFormat its = TextInput.format(file, format);
         if (isKeepingTypes && its == ConfigFormat.PROPERTIES) {
             throw new RefusedException("a properties file has no types; nothing was written. Leave out --keep-types");
+        }
+        if (isKeepingComments && its == ConfigFormat.JSON) {
+            throw new RefusedException("a JSON file has no comments; nothing was written. Leave out --keep-comments");
         }
         String name = TextInput.name(file);
         ForeignContent.fileWarning(name, bytes).ifPresent(program()::warn);

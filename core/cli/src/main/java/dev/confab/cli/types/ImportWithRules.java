@@ -16,36 +16,57 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write of {@code import --keep-types}: values and rules as one commit. The API's import takes no rules, so this is a patch, which
+ * The write of {@code import --keep-types} and {@code --keep-comments}: values and rules as one commit. The API's import takes no rules, so this is a patch, which
  * must name the keys to remove. It is valid only while the namespace and its schema stay as they were read. Used once.
  */
-public final class TypedImport {
+public final class ImportWithRules {
+
+    /** What of a file is stored as rules. */
+    public enum Kept {
+        TYPES,
+        COMMENTS
+    }
+
     private final ClusterClient cluster;
     private final String namespace;
     private final Map<String, String> values;
     private final List<TypedValue> types;
+    private final Set<Kept> kept;
     private final boolean isReplacing;
     private final HeadView head;
     private final Map<String, String> stored;
     private final Set<String> replacedKeys;
     private final LayerSchemas before;
+    private final Optional<CommentRules> comments;
     private final LayerSchemas after;
 
-    /** Reads the namespace and its schemas, and chooses the rules. */
-    public TypedImport(ClusterClient cluster, String namespace, ImportedFile file, boolean isReplacing) {
+    /** Reads the namespace and its schemas, and chooses the rules. Types go first: losing one changes what a program reads. */
+    public ImportWithRules(
+            ClusterClient cluster, String namespace, ImportedFile file, Set<Kept> kept, boolean isReplacing) {
         this.cluster = cluster;
         this.namespace = namespace;
         this.values = file.values();
         this.types = file.types();
+        this.kept = kept;
         this.isReplacing = isReplacing;
         this.head = cluster.head(); // first, so that the condition covers all that is read
         this.stored = cluster.values(namespace);
         this.replacedKeys = isReplacing ? stored.keySet() : KeyGroups.replaced(values.keySet(), stored.keySet());
         this.before = LayerSchemas.read(cluster, namespace);
-        this.after = TypeRules.choose(before, types, keysAfter());
+        LayerSchemas typed = kept.contains(Kept.TYPES) ? TypeRules.choose(before, types, keysAfter()) : before;
+        this.comments = kept.contains(Kept.COMMENTS)
+                ? Optional.of(new CommentRules(typed, file, this::changesStoredValue))
+                : Optional.empty();
+        this.after = comments.map(CommentRules::schemas).orElse(typed);
+    }
+
+    private boolean changesStoredValue(String key) {
+        String old = stored.get(key);
+        return old != null && (values.containsKey(key) ? !old.equals(values.get(key)) : replacedKeys.contains(key));
     }
 
     private Set<String> keysAfter() {
@@ -56,8 +77,17 @@ public final class TypedImport {
     }
 
     /** Names the keys whose types no rule keeps. */
-    public Optional<String> warning() {
-        return TypeWarning.ofKeptTypes(types, after);
+    public List<String> warnings() {
+        Optional<String> ofTypes =
+                kept.contains(Kept.TYPES) ? TypeWarning.ofKeptTypes(types, after) : TypeWarning.of(types, after);
+        return Stream.of(ofTypes, comments.flatMap(CommentRules::olderAgentWarning))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Empty unless comments are kept. */
+    public Optional<CommentRules> comments() {
+        return comments;
     }
 
     /** Returns the texts to send. Plaintext that the node cannot see is checked against the new rules. */

@@ -1,0 +1,139 @@
+package dev.confab.cli.types;
+
+import dev.confab.cli.agent.ValueTypes;
+import dev.confab.internal.format.FileComments;
+import dev.confab.internal.json.Json;
+import dev.confab.internal.schema.Descriptions;
+import dev.confab.internal.schema.Descriptions.Refusal;
+import dev.confab.internal.schema.Schema;
+import dev.confab.internal.text.DiffPasswords;
+import dev.confab.internal.text.NameList;
+import dev.confab.internal.text.SecretNames;
+import dev.confab.schema.KeyRule;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** The rules that keep the comments of a file as descriptions, and the count of those that are skipped. It shows no comment. Immutable. */
+public final class CommentRules {
+
+    private enum Cause {
+        COMMENTED_OUT("commentedOut", "settings that are commented out: line "),
+        NO_SINGLE_KEY("noSingleKey", "headings and other comments of no single imported key: line "),
+        SECRET("secret", "key or comment looks like a secret, and descriptions are not masked: ");
+
+        private final String member;
+        private final String text;
+
+        Cause(String member, String text) {
+            this.member = member;
+            this.text = text;
+        }
+    }
+
+    private final Map<Cause, List<String>> skipped = new EnumMap<>(Cause.class);
+    private final Map<Refusal, List<String>> refused = new EnumMap<>(Refusal.class);
+    private final Map<String, String> keptValues = new LinkedHashMap<>();
+    private final LayerSchemas before;
+    private final LayerSchemas after;
+
+    /** @param isChanged whether the import removes a key, or gives it another value */
+    CommentRules(LayerSchemas before, ImportedFile file, Predicate<String> isChanged) {
+        this.before = before;
+        FileComments comments = file.comments();
+        skipped.put(Cause.COMMENTED_OUT, texts(comments.settingLines()));
+        skipped.put(Cause.NO_SINGLE_KEY, texts(comments.otherLines()));
+        List<String> secret = new ArrayList<>();
+        skipped.put(Cause.SECRET, secret);
+        LayerSchemas cleared = edited(before, withoutOutdatedItems(before.own(), isChanged));
+        Descriptions edit = new Descriptions(cleared.own());
+        comments.byKey().forEach((key, comment) -> {
+            if (looksSecret(key, comment)) {
+                secret.add(key);
+            } else {
+                edit.set(key, comment)
+                        .ifPresentOrElse(
+                                refusal -> refused.computeIfAbsent(refusal, any -> new ArrayList<>())
+                                        .add(key),
+                                () -> keptValues.put(key, file.values().getOrDefault(key, "")));
+            }
+        });
+        this.after = edited(cleared, edit);
+    }
+
+    private static boolean looksSecret(String key, String comment) {
+        return SecretNames.isHiddenInText(key) || !DiffPasswords.masked(comment).equals(comment);
+    }
+
+    /** When items move, a description would stay at its index and describe another item. */
+    private static Descriptions withoutOutdatedItems(Schema schema, Predicate<String> isChanged) {
+        Descriptions edit = new Descriptions(schema);
+        schema.rules().stream()
+                .filter(rule -> FileComments.isInList(rule.target()) && isChanged.test(rule.target()))
+                .filter(rule -> rule instanceof KeyRule ofKey && Descriptions.onlyDescribes(ofKey))
+                .forEach(rule -> edit.set(rule.target(), ""));
+        return edit;
+    }
+
+    private static LayerSchemas edited(LayerSchemas schemas, Descriptions edit) {
+        SortedMap<String, String> texts = new TreeMap<>(schemas.ownTexts());
+        edit.changes().forEach((target, text) -> texts.compute(target, (same, old) -> text));
+        return schemas.withOwnRules(Schema.read(texts).rules().stream());
+    }
+
+    private static List<String> texts(List<Integer> lines) {
+        return lines.stream().map(String::valueOf).toList();
+    }
+
+    LayerSchemas schemas() {
+        return after;
+    }
+
+    /** Agents of 0.6.0 and 0.7.0 take any rule without a type for {@code type=string}, and no node tells its release. */
+    Optional<String> olderAgentWarning() {
+        ValueTypes guess = new ValueTypes(List.of());
+        List<String> keys = keptValues.entrySet().stream()
+                .filter(value -> !(guess.of(value.getKey(), value.getValue()) instanceof String))
+                .map(Map.Entry::getKey)
+                .filter(key -> before.rulesFor(key).findAny().isEmpty())
+                .toList();
+        return keys.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "a confab agent older than 0.8.0 writes a number or boolean that has a description as text: "
+                                + NameList.of(keys) + "; if one reads this namespace, upgrade it first");
+    }
+
+    /** The numbers, and a line for each cause. */
+    public List<String> summary() {
+        List<String> lines = new ArrayList<>();
+        lines.add("comments: " + keptValues.size() + " kept as descriptions, " + (count(skipped) + count(refused))
+                + " skipped");
+        skipped.forEach((cause, names) -> {
+            if (!names.isEmpty()) {
+                lines.add("  " + names.size() + " skipped: " + cause.text + NameList.of(names));
+            }
+        });
+        refused.forEach((refusal, keys) ->
+                lines.add("  " + keys.size() + " skipped: " + NameList.of(keys) + " (" + refusal.reason() + ")"));
+        return lines;
+    }
+
+    /** The member {@code comments}. */
+    public Map<String, ?> json() {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        skipped.forEach((cause, names) -> counts.put(cause.member, names.size()));
+        counts.put("schema", count(refused));
+        return Json.object("comments", Json.object("kept", keptValues.size(), "skipped", counts));
+    }
+
+    private static int count(Map<?, List<String>> byCause) {
+        return byCause.values().stream().mapToInt(List::size).sum();
+    }
+}

@@ -1,0 +1,207 @@
+package dev.confab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.ConfabOptions;
+import dev.confab.access.Right;
+import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.fixtures.FreePorts;
+import dev.confab.format.ConfigFormat;
+import dev.confab.http.HttpApi;
+import dev.confab.schema.Rule;
+import dev.confab.testing.TestSealKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.ClassTemplate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code import} says about comments, and what it writes with {@code --keep-comments}. */
+@ClassTemplate
+@Tag("slow")
+final class ImportCommentsTest {
+    private static final String KEEP = "--keep-comments";
+
+    @RegisterExtension
+    static final ShopCluster shop = ShopCluster.ofThreeOrOneBehindUrl();
+
+    @Test
+    void shouldSayOnceThatItDropsCommentsAndLeaveTheOutputAlone() {
+        Ended text = run("dropped", "a: x # One\nb: y2 # Two");
+        Ended json = run("dropped", "a: x # One\nb: y2 # Two", "--json");
+
+        assertThat(text.err()).containsOnlyOnce("drops").contains(KEEP);
+        assertThat(text.out()).doesNotContain("comments");
+        assertThat(json.err()).doesNotContain("comments");
+        assertThat(json.out()).contains("\"droppedComments\":2");
+        assertThat(run("dropped", "a: '# x'").err()).doesNotContain("comments");
+        assertThat(run("dropped", "# Heading\n\na: x").err()).contains("drops").doesNotContain(KEEP);
+        assertThat(rules("dropped")).isEmpty();
+    }
+
+    @Test
+    void shouldStoreValuesAndDescriptionsInOneCommitAndCountTheRest() {
+        String file = """
+                # Heading
+
+                # old: 1
+                host: a # The "main" one
+                password: b # Was hunter2
+                url: c # Or mysql://root:hunter2@db/shop
+                'x*': d # A star
+                """;
+        long before = shop.node().sync().join();
+
+        Ended dryRun = run("kept", file, KEEP, "--dry-run", "--json");
+        Ended first = run("kept", file, KEEP);
+        Ended second = run("kept", file, KEEP);
+
+        assertThat(dryRun.out())
+                .contains("\"rules\":[{\"key\":\"host\"")
+                .contains("{\"kept\":1,\"skipped\":{\"commentedOut\":1,\"noSingleKey\":1,\"secret\":2,\"schema\":1}}");
+        assertThat(first.err()).contains("1 kept as descriptions, 5 skipped", "password, url", "x* (");
+        assertThat(first.out()).contains("committed as revision " + (before + 1));
+        assertThat(second.out()).startsWith("unchanged");
+        assertThat(List.of(dryRun, first).toString()).doesNotContain("hunter2");
+        assertThat(rules("kept")).containsExactly("host: description=\"The \\\"main\\\" one\"");
+        assertThat(values("kept")).containsExactly("host=a", "password=b", "url=c", "x*=d");
+    }
+
+    @Test
+    void shouldKeepRulesInForceInAnySpelling() {
+        set("ruled", "max-size", "type=integer");
+        set("ruled", "*-timeout", "type=duration");
+
+        Ended ended = run("ruled", "maxSize: 1 # Size\nreadTimeout: 1s # Wait", KEEP);
+
+        assertThat(ended.err()).contains("readTimeout (a rule covers").doesNotContain("older");
+        assertThat(rules("ruled"))
+                .containsExactly("*-timeout: type=duration", "max-size: type=integer description=Size");
+        assertThat(run("ruled", "maxSize: x # Other", KEEP).exitCode()).isEqualTo(ExitCode.REFUSED);
+        assertThat(run("ruled", "readTimeout: x # Wait", KEEP).exitCode()).isEqualTo(ExitCode.REFUSED);
+        assertThat(rules("ruled").toString()).doesNotContain("Other");
+    }
+
+    @Test
+    void shouldReplaceADescriptionOnlyWithAComment() {
+        run("edited", "a: x # A\nb: x # B\nc: x # C", KEEP);
+        set("edited", "a", "description=Mine");
+        set("edited", "b", "description=Mine");
+
+        Ended ended = run("edited", "a: x # A\nb: z", KEEP, "--replace");
+
+        assertThat(ended.out()).contains("-a=description=Mine");
+        assertThat(rules("edited")).containsExactly("a: description=A", "b: description=Mine", "c: description=C");
+        assertThat(values("edited")).containsExactly("a=x", "b=z");
+    }
+
+    @Test
+    void shouldNotLeaveTheDescriptionOfAnItemToAnother() {
+        run("moved", "hosts:\n- a # A\n- b # B\n- c # C\n- d # D", KEEP);
+
+        run("moved", "hosts:\n- a\n- x\n- b # B", KEEP);
+
+        assertThat(rules("moved")).containsExactly("hosts[0]: description=A", "hosts[2]: description=B");
+    }
+
+    @Test
+    void shouldLeaveTheMarkOfKeptTypesAlone() {
+        String file = "ratio: 1.0 # Ratio\nname: x # Name";
+
+        Ended ended = run("both", file, KEEP, "--keep-types");
+
+        assertThat(ended.err()).contains("1 skipped: ratio (import --keep-types");
+        assertThat(run("both", file, KEEP).out()).startsWith("unchanged");
+        assertThat(rules("both"))
+                .containsExactly("name: description=Name", "ratio: type=decimal description=\"import --keep-types\"");
+    }
+
+    @Test
+    void shouldWarnOfOlderAgentsWhenANumberGetsItsDescription() {
+        String file = "port: 80 # Port\nname: x # Name";
+
+        assertThat(run("agents", file, KEEP).err()).contains("as text: port; ");
+        assertThat(run("agents", file, KEEP).err()).doesNotContain("older");
+    }
+
+    @Test
+    void shouldImportAllValuesIfCommentsExceedTheLimitsOfASchema() {
+        String file = IntStream.range(0, 1_100)
+                .mapToObj(i -> "# " + (i == 0 ? "x".repeat(Rule.CHARS_MAX) : "Text") + "\nk" + i + "=v\n")
+                .collect(Collectors.joining());
+
+        Ended ended = shop.pipe(file, "import", "many", "-", "--format", "properties", "--yes", KEEP);
+
+        shop.node().sync().join();
+        assertThat(ended.err()).contains("1000 kept", "1 skipped: k0 (", "99 skipped: k1001, ");
+        assertThat(values("many")).hasSize(1_100);
+    }
+
+    @Test
+    void shouldRefuseASealedPrefixAndJson(@TempDir Path home) {
+        Path key = home.resolve("a.pub");
+        TestSealKey.generate().writePublic(key);
+        shop.run("sealing", "set", "vault", key.toString(), "--yes");
+
+        Ended sealed = run("vault/shop", "a: x # A", KEEP);
+        Ended json = shop.pipe("{\"a\": 1}", "import", "json", "-", "--format", "json", KEEP);
+
+        assertThat(sealed.err()).contains("descriptions are not encrypted");
+        assertThat(json.err()).contains("has no comments");
+        assertThat(List.of(values("vault/shop"), rules("vault/shop"), values("json")))
+                .allMatch(List::isEmpty);
+        assertThat(run("vault/shop", "a: x # A").err()).contains("drops").doesNotContain(KEEP);
+    }
+
+    @Test
+    void shouldWriteNothingWithoutTheSchemaPermissionIfADescriptionChanges(@TempDir Path home) throws IOException {
+        Path token = Files.writeString(home.resolve("token"), UUID.randomUUID().toString());
+        List<String> free = FreePorts.addresses(2);
+        HttpApi api = HttpApi.on(free.get(0)).token("ci", token, Right.WRITE, "writer/shop");
+        Map<String, String> writer = Map.of(
+                "CONFAB_URL", "http://" + free.get(0), "CONFAB_TOKEN_FILE", token.toString(), "HOME", home.toString());
+        String[] command = {"import", "writer/shop", "-", "--format", "yaml", "--yes", KEEP};
+        run("writer/shop", "a: x # A", KEEP);
+
+        shop.withFollower(ConfabOptions.builder().listen(free.get(1)).httpApi(api), node -> {
+            assertThat(ShopCluster.run("a: v # A", false, writer, command).exitCode())
+                    .isZero();
+            assertThat(ShopCluster.run("a: w # B", false, writer, command).err())
+                    .contains("SCHEMA");
+        });
+
+        shop.node().sync().join();
+        assertThat(values("writer/shop")).containsExactly("a=v");
+        assertThat(rules("writer/shop")).containsExactly("a: description=A");
+    }
+
+    private static Ended run(String namespace, String yaml, String... options) {
+        Stream<String> command = Stream.of("import", namespace, "-", "--format", "yaml", "--yes");
+        Ended ended = shop.pipe(yaml, Stream.concat(command, Stream.of(options)).toArray(String[]::new));
+        shop.node().sync().join();
+        return ended;
+    }
+
+    private static void set(String namespace, String target, String text) {
+        shop.node().schema(namespace).set(Rule.parse(target, text)).join();
+    }
+
+    private static List<String> rules(String namespace) {
+        return shop.node().schema(namespace).rules().stream()
+                .map(rule -> rule.target() + ": " + rule.text())
+                .toList();
+    }
+
+    private static List<String> values(String namespace) {
+        return shop.map(namespace).export(ConfigFormat.PROPERTIES).lines().toList();
+    }
+}
