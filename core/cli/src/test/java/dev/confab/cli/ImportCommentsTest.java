@@ -68,7 +68,7 @@ final class ImportCommentsTest {
         assertThat(dryRun.out())
                 .contains("\"rules\":[{\"key\":\"host\"")
                 .contains("{\"kept\":1,\"skipped\":{\"commentedOut\":1,\"noSingleKey\":1,\"secret\":2,\"schema\":1}}");
-        assertThat(first.err()).contains("1 kept as descriptions, 5 skipped", "password, url", "x* (");
+        assertThat(first.err()).contains("1 to keep as descriptions, 5 to skip", "password, url", "x* (");
         assertThat(first.out()).contains("committed as revision " + (before + 1));
         assertThat(second.out()).startsWith("unchanged");
         assertThat(List.of(dryRun, first).toString()).doesNotContain("hunter2");
@@ -114,12 +114,26 @@ final class ImportCommentsTest {
     }
 
     @Test
+    void shouldDescribeAKeyWithoutAbortingItsRollout() {
+        run("gray", "a: x");
+        String id = shop.run("rollout", "start", "gray", "a=z", "--steps", "1", "--paused")
+                .out()
+                .strip();
+
+        run("gray", "a: x # A", KEEP);
+
+        assertThat(rules("gray")).containsExactly("a: description=A");
+        assertThat(shop.node().rollouts())
+                .anyMatch(rollout -> rollout.id().equals(id) && rollout.phase().isOpen());
+    }
+
+    @Test
     void shouldLeaveTheMarkOfKeptTypesAlone() {
         String file = "ratio: 1.0 # Ratio\nname: x # Name";
 
         Ended ended = run("both", file, KEEP, "--keep-types");
 
-        assertThat(ended.err()).contains("1 skipped: ratio (import --keep-types");
+        assertThat(ended.err()).contains(" 1: ratio (import --keep-types");
         assertThat(run("both", file, KEEP).out()).startsWith("unchanged");
         assertThat(rules("both"))
                 .containsExactly("name: description=Name", "ratio: type=decimal description=\"import --keep-types\"");
@@ -142,7 +156,7 @@ final class ImportCommentsTest {
         Ended ended = shop.pipe(file, "import", "many", "-", "--format", "properties", "--yes", KEEP);
 
         shop.node().sync().join();
-        assertThat(ended.err()).contains("1000 kept", "1 skipped: k0 (", "99 skipped: k1001, ");
+        assertThat(ended.err()).contains("1000 to keep", " 1: k0 (", " 99: k1001, ");
         assertThat(values("many")).hasSize(1_100);
     }
 

@@ -24,9 +24,9 @@ import java.util.function.Predicate;
 public final class CommentRules {
 
     private enum Cause {
-        COMMENTED_OUT("commentedOut", "settings that are commented out: line "),
-        NO_SINGLE_KEY("noSingleKey", "headings and other comments of no single imported key: line "),
-        SECRET("secret", "key or comment looks like a secret, and descriptions are not masked: ");
+        COMMENTED_OUT("commentedOut", "settings that are commented out, at line "),
+        NO_SINGLE_KEY("noSingleKey", "headings and other comments of no single imported key, at line "),
+        SECRET("secret", "the key or its comment looks like a secret, at ");
 
         private final String member;
         private final String text;
@@ -113,15 +113,15 @@ public final class CommentRules {
     /** The numbers, and a line for each cause. */
     public List<String> summary() {
         List<String> lines = new ArrayList<>();
-        lines.add("comments: " + keptValues.size() + " kept as descriptions, " + (count(skipped) + count(refused))
-                + " skipped");
+        lines.add("comments: " + keptValues.size() + " to keep as descriptions, " + (count(skipped) + count(refused))
+                + " to skip");
         skipped.forEach((cause, names) -> {
             if (!names.isEmpty()) {
-                lines.add("  " + names.size() + " skipped: " + cause.text + NameList.of(names));
+                lines.add("  " + names.size() + ": " + cause.text + NameList.of(names));
             }
         });
         refused.forEach((refusal, keys) ->
-                lines.add("  " + keys.size() + " skipped: " + NameList.of(keys) + " (" + refusal.reason() + ")"));
+                lines.add("  " + keys.size() + ": " + NameList.of(keys) + " (" + refusal.reason() + ")"));
         return lines;
     }
 

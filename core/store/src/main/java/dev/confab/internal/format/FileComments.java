@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * The comments of a file, for the active profiles. Immutable.
  *
- * @param byKey the text above and beside each key that has one, in file order; it may hold a secret
+ * @param byKey the text above and beside each key or name of a list that has one, in file order; it may hold a secret
  * @param settingLines the lines with settings that are commented out, from 1
  * @param otherLines the first line of each comment that belongs to no single key
  */
@@ -20,6 +20,11 @@ public record FileComments(Map<String, String> byKey, List<Integer> settingLines
     /** Whether the key has an index. Its comment then describes the item, and not whatever takes its place. */
     public static boolean isInList(String key) {
         return INDEX.matcher(key).find();
+    }
+
+    /** Returns the name of the outermost list that has the key, or else the key. */
+    static String listOrKey(String key) {
+        return INDEX.split(key, 2)[0];
     }
 
     public int count() {

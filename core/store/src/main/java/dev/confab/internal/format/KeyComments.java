@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,14 +19,16 @@ final class KeyComments {
 
     private final CommentedText text;
     private final Map<String, Scalar> values;
-    private final Map<String, String> keysByUniform = new HashMap<>();
+    private final Set<String> names = new LinkedHashSet<>();
+    private final Map<String, String> namesByUniform = new HashMap<>();
     private final Map<String, String> comments = new HashMap<>();
 
     /** @param values the result of all active documents */
     KeyComments(CommentedText text, Map<String, Scalar> values) {
         this.text = text;
         this.values = values;
-        values.keySet().forEach(key -> keysByUniform.putIfAbsent(KeyGroups.uniform(key), key));
+        values.keySet().forEach(key -> Collections.addAll(names, FileComments.listOrKey(key), key));
+        names.forEach(name -> namesByUniform.putIfAbsent(KeyGroups.uniform(name), name));
     }
 
     FileComments collect(List<Document> active, Map<Document, List<KeyLine>> lines) {
@@ -32,7 +36,7 @@ final class KeyComments {
             collect(active.get(i), lines.getOrDefault(active.get(i), List.of()));
         }
         Map<String, String> inOrder = new LinkedHashMap<>();
-        values.keySet().forEach(key -> inOrder.computeIfAbsent(key, comments::get));
+        names.forEach(name -> inOrder.computeIfAbsent(name, comments::get));
         return new FileComments(Collections.unmodifiableMap(inOrder), text.settingLines(), text.otherLines());
     }
 
@@ -52,14 +56,12 @@ final class KeyComments {
         });
     }
 
-    /** Returns the key of the result that a document's key stands for. */
+    /** Returns the key or list of the result that a document's key or list stands for. */
     private @Nullable String importedKey(Document document, String written) {
-        Scalar value = document.values().get(written);
-        if (value == null) {
-            return null;
-        } else if (FileComments.isInList(written)) {
-            return value.equals(values.get(written)) ? written : null;
+        if (FileComments.isInList(written)) {
+            Scalar item = document.values().get(written);
+            return item != null && item.equals(values.get(written)) ? written : null;
         }
-        return values.containsKey(written) ? written : keysByUniform.get(KeyGroups.uniform(written));
+        return names.contains(written) ? written : namesByUniform.get(KeyGroups.uniform(written));
     }
 }

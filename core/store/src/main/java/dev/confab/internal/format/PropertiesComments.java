@@ -29,12 +29,19 @@ final class PropertiesComments {
         return keyLines;
     }
 
-    /** Of a list in one line, {@code name[]=a,b}, only the first item. */
+    /** A list in one line, {@code name[]=a,b}, counts once. */
     private static List<KeyLine> keyLines(Document document) {
         Map<Integer, KeyLine> byLine = new TreeMap<>();
         document.values()
-                .forEach((key, value) -> byLine.computeIfAbsent(value.at().line(), line -> new KeyLine(key, line)));
+                .forEach((key, value) ->
+                        byLine.computeIfAbsent(value.at().line(), line -> new KeyLine(described(key), line)));
         return List.copyOf(byLine.values());
+    }
+
+    /** The comment of a list has no other place than above its first item. */
+    private static String described(String key) {
+        String list = FileComments.listOrKey(key);
+        return key.equals(list + "[0]") ? list : key;
     }
 
     private static String unescaped(String comment) {

@@ -17,8 +17,8 @@ import org.snakeyaml.engine.v2.events.ScalarEvent;
  * Finds the comments of a YAML file in the gaps between its scalars. The engine's {@code setParseComments} is not used: it changes the
  * parser's grammar, which then refuses some valid files. Used once.
  *
- * <p>A line belongs to its first key. A parent stands for its only key, or for the first item of its list of scalars; other parents
- * stand for no key.
+ * <p>A line belongs to its first key. A parent stands for its list or its only key; other parents stand for none. A list inside a
+ * list is not shown by its name, so its first scalar takes the comment.
  */
 final class YamlComments {
 
@@ -104,6 +104,9 @@ final class YamlComments {
             String key = node(item, Flattener.join(path, "[" + size + "]"));
             first = size++ == 0 ? key : first;
             hasOnlyScalars &= item.getEventId() == ID.Scalar || item.getEventId() == ID.Alias;
+        }
+        if (!FileComments.isInList(path)) {
+            return path;
         }
         return hasOnlyScalars || size == 1 ? first : null;
     }

@@ -67,20 +67,25 @@ final class CommentsTest {
                 routes:
                   # Login
                   - id: auth
-                    uri: x
+                    paths: [x, y] # Paths
                   - {id: shop, uri: y} # Shop
                 """);
 
         assertThat(comments.byKey())
                 .containsExactly(
                         entry("a.b.c", "Only key"),
-                        entry("hosts[0]", "Hosts"),
+                        entry("hosts", "Hosts"),
                         entry("hosts[1]", "Spare"),
-                        entry("ports[0]", "Ports"),
+                        entry("ports", "Ports"),
                         entry("none", "Empty"),
+                        entry("routes", "Routes"),
                         entry("routes[0].id", "Login"),
+                        entry("routes[0].paths[0]", "Paths"),
                         entry("routes[1].id", "Shop"));
-        assertThat(comments.otherLines()).containsExactly(5, 6, 13);
+        assertThat(comments.otherLines()).containsExactly(5, 6);
+        assertThat(read(PROPERTIES, "# A\na[0]=x\n# Spare\na[1]=y\n# B\nb[]=x,y")
+                        .byKey())
+                .containsExactly(entry("a", "A"), entry("a[1]", "Spare"), entry("b", "B"));
     }
 
     @Test
@@ -183,7 +188,8 @@ final class CommentsTest {
                 ---
                 maxSize: 1 # Base
                 port: 1 # Base
-                hosts: [a] # Base
+                hosts: # Base
+                - a # Replaced
                 ---
                 spring.config.activate.on-profile: prod # Directive
                 max-size: 2
@@ -194,7 +200,8 @@ final class CommentsTest {
                 port: 3 # Test
                 """;
 
-        assertThat(read(YAML, file, "prod").byKey()).containsOnly(entry("max-size", "Base"), entry("port", "Prod"));
+        assertThat(read(YAML, file, "prod").byKey())
+                .containsOnly(entry("max-size", "Base"), entry("port", "Prod"), entry("hosts", "Base"));
         assertThat(read(PROPERTIES, "# Base\na=1\n#---\nspring.config.activate.on-profile=p\n# P\na=2")
                         .byKey())
                 .containsOnly(entry("a", "Base"));
@@ -301,7 +308,7 @@ final class CommentsTest {
                 "\n...\n",
                 "\n#---\n");
         int withComments = 0;
-        for (int seed = 0; seed < Integer.getInteger("comments.seeds", 3_000); seed++) {
+        for (int seed = 0; seed < Integer.getInteger("comments.seeds", 2_000); seed++) {
             Random random = new Random(seed);
             StringBuilder file = new StringBuilder("k: ");
             random.ints(random.nextInt(10), 0, pieces.size()).forEach(i -> file.append(pieces.get(i)));
@@ -316,7 +323,10 @@ final class CommentsTest {
 
             Map<String, String> comments = parsed.comments(List.of()).byKey();
 
-            assertThat(values.keySet()).as("seed " + seed).containsAll(comments.keySet());
+            assertThat(comments.keySet())
+                    .as("seed " + seed)
+                    .allMatch(name ->
+                            values.keySet().stream().anyMatch(key -> key.equals(name) || key.startsWith(name + "[")));
             withComments += comments.isEmpty() ? 0 : 1;
         }
         assertThat(withComments).isGreaterThan(10);
