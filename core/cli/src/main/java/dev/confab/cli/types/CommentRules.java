@@ -2,7 +2,6 @@ package dev.confab.cli.types;
 
 import dev.confab.cli.agent.ValueTypes;
 import dev.confab.internal.format.FileComments;
-import dev.confab.internal.json.Json;
 import dev.confab.internal.schema.Descriptions;
 import dev.confab.internal.schema.Descriptions.Refusal;
 import dev.confab.internal.schema.Schema;
@@ -130,7 +129,7 @@ public final class CommentRules {
         Map<String, Integer> counts = new LinkedHashMap<>();
         skipped.forEach((cause, names) -> counts.put(cause.member, names.size()));
         counts.put("schema", count(refused));
-        return Json.object("comments", Json.object("kept", keptValues.size(), "skipped", counts));
+        return Map.of("comments", new TreeMap<>(Map.of("kept", keptValues.size(), "skipped", counts)));
     }
 
     private static int count(Map<?, List<String>> byCause) {
