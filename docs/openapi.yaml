@@ -1141,9 +1141,11 @@ components:
       vanished: {$ref: '#/components/schemas/Texts', description: They stopped answering within the last hour without leaving.},
       restarts: {type: array, items: {allOf: [{$ref: '#/components/schemas/Restart'}], type: object, unevaluatedProperties: false, required: [node], properties: {
         node: {type: string}}}},
+      overSealed: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: 'Plaintext keys that override a sealed value, each with the layer of that value.'},
       hiddenKeysUnknown: {$ref: '#/components/schemas/Texts', description: 'The nodes of releases before 0.8.0, which cannot say what they hide.'},
       hiddenKeys: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: Among the keys whose last change was one of the revisions.}}}
     HiddenKeys: {type: object, additionalProperties: false, required: [hiddenKeys], properties: {
+      overSealed: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: 'Plaintext keys that override a sealed value, each with the layer of that value.'},
       hiddenKeysUnknown: {$ref: '#/components/schemas/Texts', description: 'The nodes of releases before 0.8.0, which cannot say what they hide.'},
       hiddenKeys: {type: array, items: {$ref: '#/components/schemas/Hidden'}}}}
     Hidden: {description: Keys that one kind of source hides on the same nodes., type: object, additionalProperties: false,

@@ -13,6 +13,7 @@ import dev.confab.fixtures.FreePorts;
 import dev.confab.http.HttpApi;
 import dev.confab.settings.Setting;
 import dev.confab.testing.LogCapture;
+import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,25 @@ final class HiddenKeysTest {
         assertThat(followed.err()).isEmpty();
         assertThat(size.get()).isEqualTo(3);
         assertThat(shop.run("status", "--check").exitCode()).isZero();
+    }
+
+    @Test
+    void shouldWarnOfPlaintextAboveASealedLayerThatWasAdded() {
+        shop.node().sealing("vault").to(TestSealKey.generate().publicKey()).join();
+        shop.map("vault").put("db.password", "sealed").join();
+        LayeredMap layers = shop.node().layered("billing").withLayers("billing", "vault", "global");
+
+        Ended put = shop.run("put", "billing", "db.password", "plain", "--wait");
+        Ended json = shop.run("put", "billing", "db.password", "other", "--wait", "--json");
+        Ended removed = shop.run("remove", "billing", "db.password", "--wait");
+
+        assertThat(put.exitCode()).isZero();
+        assertThat(put.err())
+                .contains(
+                        "warning: the plaintext of db.password overrides the sealed value of the layer vault on 1 node");
+        assertThat(json.out()).contains("\"overSealed\":[{\"namespace\":\"billing\"");
+        assertThat(removed.err()).isEmpty();
+        assertThat(layers.versioned("db.password")).isPresent();
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -69,7 +70,9 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                                 "restarts",
                                 restarts(),
                                 "hiddenKeys",
-                                adoption.hiddenKeys().map(known -> hiddenKeys())));
+                                adoption.hiddenKeys().map(known -> hiddenKeys()),
+                                "overSealed",
+                                adoption.overSealed().map(known -> overSealed())));
     }
 
     private Map<String, String> rejecting() {
@@ -83,7 +86,15 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
     }
 
     private List<HiddenView> hiddenKeys() {
-        return adoption.hiddenKeys().orElse(List.of()).stream()
+        return written(adoption.hiddenKeys());
+    }
+
+    private List<HiddenView> overSealed() {
+        return written(adoption.overSealed());
+    }
+
+    private List<HiddenView> written(Optional<List<HiddenView>> views) {
+        return views.orElse(List.of()).stream()
                 .filter(view -> namespaces.contains(view.namespace()))
                 .map(view -> view.only(isWritten))
                 .filter(view -> !view.keys().isEmpty())
@@ -111,6 +122,7 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                 .filter(key -> key.mayHelp() || !isHidden(key))
                 .toList()));
         HiddenView.warnings(hiddenKeys()).forEach(warning -> lines.add("warning: " + warning));
+        HiddenView.plaintextWarning(overSealed()).ifPresent(warning -> lines.add("warning: " + warning));
         addNodes(
                 lines,
                 "warning: these nodes are older than 0.8.0, and cannot say whether something hides the change: ",

@@ -64,7 +64,8 @@ final class AdoptionOperation {
                         .filter(key -> call.mayRead(key.namespace()))
                         .toList(),
                 Optional.of(hidden.hiddenKeys()),
-                hidden.hiddenKeysUnknown());
+                hidden.hiddenKeysUnknown(),
+                hidden.overSealed());
     }
 
     /** A node answers for an older revision at once, maybe with a rejection that the newest is about to end. So it is asked again after that. */

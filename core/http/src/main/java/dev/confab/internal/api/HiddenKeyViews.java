@@ -15,9 +15,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Asks all nodes which keys they hide, and gives the answer without what the caller may not read. */
@@ -64,27 +66,35 @@ final class HiddenKeyViews {
 
     /** For keys by their namespaces, which the caller may read. */
     static HiddenKeysView of(Call call, Map<String, ? extends Collection<String>> keys) {
-        Map<Group, Map<String, String>> groups = new HashMap<>();
         HidingSurvey.Result result = call.node().surveys().hiddenKeys(keys).join();
-        nodesByKey(call, result.findings())
-                .forEach((key, nodes) -> groups.computeIfAbsent(
-                                new Group(key.namespace(), key.by().kind(), nodes), first -> new TreeMap<>())
-                        .put(key.key(), key.by().name()));
+        return new HiddenKeysView(
+                views(nodesByKey(call, result.findings(), Finding::keys)),
+                result.outdated(),
+                Optional.of(views(nodesByKey(call, result.findings(), Finding::overSealed)))
+                        .filter(all -> !all.isEmpty()));
+    }
+
+    private static List<HiddenView> views(Map<HiddenKey, List<String>> nodesByKey) {
+        Map<Group, Map<String, String>> groups = new HashMap<>();
+        nodesByKey.forEach((key, nodes) -> groups.computeIfAbsent(
+                        new Group(key.namespace(), key.by().kind(), nodes), first -> new TreeMap<>())
+                .put(key.key(), key.by().name()));
         List<HiddenView> views = new ArrayList<>();
         groups.forEach((group, names) ->
                 views.add(new HiddenView(group.namespace(), group.cause().label(), names, group.nodes())));
         views.sort(Comparator.comparing(HiddenView::namespace)
                 .thenComparing(HiddenView::cause)
                 .thenComparing(view -> view.nodes().toString()));
-        return new HiddenKeysView(views, result.outdated());
+        return views;
     }
 
-    private static Map<HiddenKey, List<String>> nodesByKey(Call call, List<Finding> findings) {
+    private static Map<HiddenKey, List<String>> nodesByKey(
+            Call call, List<Finding> findings, Function<Finding, List<HiddenKey>> keys) {
         Map<HiddenKey, List<String>> nodesByKey = new HashMap<>();
         for (Finding finding : findings) {
             // Keys with the same nodes share one list, or memory would grow with keys times nodes.
             Map<List<String>, List<String>> unions = new HashMap<>();
-            for (HiddenKey key : finding.keys()) {
+            for (HiddenKey key : keys.apply(finding)) {
                 nodesByKey.compute(
                         readable(call, key),
                         (same, known) -> unions.computeIfAbsent(

@@ -3,6 +3,7 @@ package dev.confab.internal.api.message;
 import dev.confab.internal.text.NameList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -25,17 +26,30 @@ public record HiddenView(String namespace, String cause, Map<String, String> key
 
     /** Returns one sentence for each cause. */
     public static List<String> warnings(List<HiddenView> all) {
-        boolean isOneNamespace =
-                all.stream().map(HiddenView::namespace).distinct().count() == 1;
+        boolean isOneNamespace = isOneNamespace(all);
         return all.stream()
                 .collect(Collectors.groupingBy(HiddenView::cause, TreeMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                .map(views -> warning(views, isOneNamespace))
+                .map(views -> warning(views, isOneNamespace, " is hidden by ", " are hidden by "))
                 .toList();
     }
 
-    private static String warning(List<HiddenView> views, boolean isOneNamespace) {
+    /** Returns one sentence for keys that come with the sealed layer that they override; none for no keys. */
+    public static Optional<String> plaintextWarning(List<HiddenView> all) {
+        String verb = " overrides the sealed value of ";
+        return all.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the plaintext of " + warning(all, isOneNamespace(all), verb, verb)
+                        + "; to change the secret, remove the plaintext and write a new one there, since the history keeps"
+                        + " plaintext for every node to read");
+    }
+
+    private static boolean isOneNamespace(List<HiddenView> all) {
+        return all.stream().map(HiddenView::namespace).distinct().count() == 1;
+    }
+
+    private static String warning(List<HiddenView> views, boolean isOneNamespace, String singular, String plural) {
         Set<String> keys = new TreeSet<>();
         Set<String> hiders = new TreeSet<>();
         Set<String> nodes = new TreeSet<>();
@@ -46,7 +60,7 @@ public record HiddenView(String namespace, String cause, Map<String, String> key
             });
             nodes.addAll(view.nodes);
         }
-        return NameList.of(keys) + (keys.size() == 1 ? " is" : " are") + " hidden by " + NameList.of(hiders) + " on "
-                + nodes.size() + (nodes.size() == 1 ? " node: " : " nodes: ") + NameList.of(nodes);
+        return NameList.of(keys) + (keys.size() == 1 ? singular : plural) + NameList.of(hiders) + " on " + nodes.size()
+                + (nodes.size() == 1 ? " node: " : " nodes: ") + NameList.of(nodes);
     }
 }

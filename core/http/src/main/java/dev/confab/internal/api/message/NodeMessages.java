@@ -31,10 +31,12 @@ public interface NodeMessages {
             Optional<List<String>> vanished,
             List<PendingRestarts.Key> restarts,
             Optional<List<HiddenView>> hiddenKeys,
-            List<String> hiddenKeysUnknown) {}
+            List<String> hiddenKeysUnknown,
+            Optional<List<HiddenView>> overSealed) {}
 
-    /** The hidden keys, and the nodes whose release cannot report any. */
-    record HiddenKeysView(List<HiddenView> hiddenKeys, List<String> hiddenKeysUnknown) {}
+    /** The hidden keys, the nodes whose release cannot report any, and the plaintext that overrides a sealed value, if any does. */
+    record HiddenKeysView(
+            List<HiddenView> hiddenKeys, List<String> hiddenKeysUnknown, Optional<List<HiddenView>> overSealed) {}
 
     record StatusView(
             long revision,
