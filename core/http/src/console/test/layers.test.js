@@ -127,7 +127,7 @@ describe('layers and descriptions', { timeout: 600_000 }, () => {
         await rita.sees('retriesAbout retries.', 'hostsAbout hosts.');
         await rita.inspect('descriptions');
         assert.deepEqual(await rules('prod/acme'), { retries: 'type=integer description="About retries.\\nMore."' });
-        assert.deepEqual(await rules(ORDERS), { hosts: 'description="About hosts.\\nMore."', ratio: mark });
+        assert.deepEqual(await rules(ORDERS), { hosts: 'min-length=0 description="About hosts.\\nMore."', ratio: mark });
     });
 
     test('says under a seal that a description is not encrypted', async () => {

@@ -72,7 +72,7 @@ final class ImportCommentsTest {
         assertThat(first.out()).contains("committed as revision " + (before + 1));
         assertThat(second.out()).startsWith("unchanged");
         assertThat(List.of(dryRun, first).toString()).doesNotContain("hunter2");
-        assertThat(rules("kept")).containsExactly("host: description=\"The \\\"main\\\" one\"");
+        assertThat(rules("kept")).containsExactly("host: min-length=0 description=\"The \\\"main\\\" one\"");
         assertThat(values("kept")).containsExactly("host=a", "password=b", "url=c", "x*=d");
     }
 
@@ -100,7 +100,8 @@ final class ImportCommentsTest {
         Ended ended = run("edited", "a: x # A\nb: z", KEEP, "--replace");
 
         assertThat(ended.out()).contains("-a=description=Mine");
-        assertThat(rules("edited")).containsExactly("a: description=A", "b: description=Mine", "c: description=C");
+        assertThat(rules("edited"))
+                .containsExactly("a: description=A", "b: description=Mine", "c: min-length=0 description=C");
         assertThat(values("edited")).containsExactly("a=x", "b=z");
     }
 
@@ -110,7 +111,8 @@ final class ImportCommentsTest {
 
         run("moved", "hosts:\n- a\n- x\n- b # B", KEEP);
 
-        assertThat(rules("moved")).containsExactly("hosts[0]: description=A", "hosts[2]: description=B");
+        assertThat(rules("moved"))
+                .containsExactly("hosts[0]: min-length=0 description=A", "hosts[2]: min-length=0 description=B");
     }
 
     @Test
@@ -122,7 +124,7 @@ final class ImportCommentsTest {
 
         run("gray", "a: x # A", KEEP);
 
-        assertThat(rules("gray")).containsExactly("a: description=A");
+        assertThat(rules("gray")).containsExactly("a: min-length=0 description=A");
         assertThat(shop.node().rollouts())
                 .anyMatch(rollout -> rollout.id().equals(id) && rollout.phase().isOpen());
     }
@@ -136,7 +138,17 @@ final class ImportCommentsTest {
         assertThat(ended.err()).contains(" 1: ratio (import --keep-types");
         assertThat(run("both", file, KEEP).out()).startsWith("unchanged");
         assertThat(rules("both"))
-                .containsExactly("name: description=Name", "ratio: type=decimal description=\"import --keep-types\"");
+                .containsExactly(
+                        "name: min-length=0 description=Name",
+                        "ratio: type=decimal description=\"import --keep-types\"");
+    }
+
+    @Test
+    void shouldNotChangeTheTypeThatAnAgentWrites() {
+        String file = "port: 80 # Port\ntls: true # TLS";
+
+        assertThat(run("typed", file, KEEP).err()).doesNotContain("depends on the reader");
+        assertThat(run("typed", file, KEEP, "--keep-types").out()).startsWith("unchanged");
     }
 
     @Test
@@ -195,7 +207,7 @@ final class ImportCommentsTest {
 
         shop.node().sync().join();
         assertThat(values("writer/shop")).containsExactly("a=v");
-        assertThat(rules("writer/shop")).containsExactly("a: description=A");
+        assertThat(rules("writer/shop")).containsExactly("a: min-length=0 description=A");
     }
 
     private static Ended run(String namespace, String yaml, String... options) {

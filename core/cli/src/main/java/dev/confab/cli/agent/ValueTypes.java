@@ -1,6 +1,7 @@
 package dev.confab.cli.agent;
 
 import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.schema.Descriptions;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.schema.Spellings;
 import dev.confab.schema.KeyRule;
@@ -61,6 +62,7 @@ public final class ValueTypes {
         return schemas.stream()
                 .flatMap(schema -> schema.rulesFor(key, Spellings.ALL).stream())
                 .filter(rule -> !rule.target().endsWith(Schema.WHOLE_LIST))
+                .filter(rule -> !Descriptions.onlyDescribes(rule))
                 .map(KeyRule::type)
                 .min(Comparator.comparing(ValueKind.STRING::equals));
     }

@@ -17,6 +17,12 @@ public final class Descriptions {
     /** The description that marks a rule of {@code import --keep-types}. Stored in schemas, so it must not change. */
     public static final String TYPE_MARK = "import --keep-types";
 
+    /**
+     * Stands in a rule that was made only for a description, and restricts nothing. A rule without it and without a type means {@code
+     * type=string}, for which an agent quotes a number. Stored in schemas, so it must not change.
+     */
+    private static final String NO_TYPE_MARK = "min-length=0";
+
     /** Why a description cannot be stored. */
     public enum Refusal {
         NO_TARGET("a rule cannot name this key alone; describe a pattern with confab schema set"),
@@ -56,9 +62,9 @@ public final class Descriptions {
                 .findFirst();
     }
 
-    /** Whether the rule has a description and nothing else, so that it says nothing about values or their type. */
+    /** Whether the rule was made only for its description, so that it says nothing about values or their type. */
     public static boolean onlyDescribes(KeyRule rule) {
-        return shown(rule).isPresent() && constraints(rule).isEmpty() && !isListRule(rule.target());
+        return shown(rule).isPresent() && constraints(rule).equals(NO_TYPE_MARK) && !isListRule(rule.target());
     }
 
     /**
@@ -112,7 +118,7 @@ public final class Descriptions {
         if (ruleCount >= Schema.RULES_MAX) {
             return Optional.of(Refusal.SCHEMA_FULL);
         }
-        Optional<Refusal> refusal = put(key, "", description);
+        Optional<Refusal> refusal = put(key, NO_TYPE_MARK, description);
         ruleCount += refusal.isEmpty() ? 1 : 0;
         return refusal;
     }
@@ -126,7 +132,7 @@ public final class Descriptions {
         return Optional.empty();
     }
 
-    /** An empty rule stays if it exempts its key from others. */
+    /** A rule that was made for the description goes with it, unless it exempts its key from others. */
     private void removeFrom(KeyRule rule) {
         Schema without = Schema.of(
                 stored.rules().stream().filter(other -> !other.equals(rule)).toList());

@@ -34,14 +34,21 @@ final class DescriptionsTest {
     @Test
     void shouldKeepTheRestOfARuleAlsoInAnotherSpelling() {
         Descriptions edit = new Descriptions(schema(Map.of(
-                "max-size", "type=integer description=old",
-                "port", "required description=old",
-                "host", "description=old",
-                "same", "description=same")));
+                "max-size",
+                "type=integer description=old",
+                "port",
+                "required description=old",
+                "host",
+                "min-length=0 description=old",
+                "zip",
+                "description=old",
+                "same",
+                "description=same")));
 
         edit.set("maxSize", " Say \"how many\".\r\nAt\u001bmost. ");
         edit.set("port", "");
         edit.set("host", " ");
+        edit.set("zip", "");
         edit.set("same", "same");
         edit.set("new", "text");
 
@@ -50,7 +57,8 @@ final class DescriptionsTest {
                         entry("max-size", "type=integer description=\"Say \\\"how many\\\".\\nAt most.\""),
                         entry("port", "required"),
                         entry("host", null),
-                        entry("new", "description=text"));
+                        entry("zip", ""),
+                        entry("new", "min-length=0 description=text"));
     }
 
     @ParameterizedTest
@@ -72,7 +80,7 @@ final class DescriptionsTest {
     @Test
     void shouldStopAtTheLimitsOfASchema() {
         Descriptions edit = new Descriptions(schema(Map.of("old", "required")));
-        String longest = "x".repeat(Rule.CHARS_MAX - "description=".length());
+        String longest = "x".repeat(Rule.CHARS_MAX - "min-length=0 description=".length());
 
         assertThat(edit.set("long", longest + "x")).contains(Refusal.TOO_LONG);
         for (int i = 1; i < Schema.RULES_MAX; i++) {
@@ -110,7 +118,8 @@ final class DescriptionsTest {
     }
 
     private static SortedMap<String, String> randomRules(Random random) {
-        List<String> texts = List.of("type=integer", "type=integer description=old", "description=old", "");
+        List<String> texts = List.of(
+                "type=integer", "type=integer description=old", "description=old", "min-length=0 description=old", "");
         SortedMap<String, String> rules = new TreeMap<>();
         for (int i = random.nextInt(4); i > 0; i--) {
             switch (random.nextInt(5)) {
