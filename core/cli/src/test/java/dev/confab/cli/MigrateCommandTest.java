@@ -17,6 +17,8 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Against a stand-in for the old server, which has {@code application.yml} and a file for each application. */
 @Tag("slow")
@@ -276,11 +280,271 @@ final class MigrateCommandTest {
         }
     }
 
+    @Test
+    void shouldWriteSharedSecretsOnceAndOnlyForThoseThatHadThem() {
+        shareSecrets();
+
+        Ended ended = move("billing", publicKey(), "--shared-layers", "--config-name=orders=orders,kafka");
+
+        assertThat(written())
+                .containsOnlyKeys(
+                        "prod",
+                        "prod/shared/secrets",
+                        "prod/shared/kafka",
+                        "prod/shared/kafka/secrets",
+                        "prod/orders",
+                        "prod/billing");
+        assertThat(written().get("prod/shared/secrets")).containsOnlyKeys("db.password");
+        assertThat(written().get("prod/shared/kafka/secrets")).containsOnlyKeys("kafka.password");
+        assertThat(written().get("prod/shared/kafka")).containsOnlyKeys("acks");
+        assertThat(written().get("prod/orders")).containsOnlyKeys("size");
+        assertThat(ended.out().lines())
+                .contains(
+                        "  billing: confab.namespace=prod/billing confab.exact-values=true"
+                                + " confab.layers=prod/billing,prod/shared/secrets,prod,global"
+                                + " confab.unseal.prefix=prod/shared/secrets confab.unseal.keys=PRIVATE_KEY_FILE"
+                                + " confab.history.on-demand=true",
+                        "  confab access grant cert:NAME prod/shared/kafka READ --exact");
+        assertThat(ended.out())
+                .contains("=prod/orders,prod/shared/kafka/secrets,prod/shared/kafka,prod/shared/secrets,prod,global ")
+                .contains("confab.unseal[1].prefix=prod/shared/secrets")
+                .containsOnlyOnce("confab sealing set prod/shared/secrets ");
+        assertThat(ended.err()).isEmpty();
+    }
+
+    @Test
+    void shouldMoveSeveralNamesAsOneApplicationWithoutSharedLayers() {
+        shareSecrets();
+
+        Ended ended = move("orders", publicKey(), "--config-name=orders=kafka, orders,kafak");
+
+        assertThat(written()).containsOnlyKeys("prod", "prod/orders", "prod/orders/secrets");
+        assertThat(written().get("prod/orders")).containsOnly(entry("acks", "1"), entry("size", "7"));
+        assertThat(written().get("prod/orders/secrets")).containsOnlyKeys("db.password", "kafka.password");
+        assertThat(ended.out()).doesNotContain("confab.layers");
+        assertThat(ended.err()).containsOnlyOnce("no source of its own").contains("kafak has");
+    }
+
+    @Test
+    void shouldNameWhatALaterApplicationGetsFromTheSharedSecrets() {
+        files.put("application", Json.object("db.password", "s3cret", "mail.password", "s3cret"));
+        move("orders", publicKey(), "--shared-layers");
+        var first = written();
+        files.put("application", Json.object("db.password", "new s3cret"));
+
+        Ended blind = move("billing", publicKey(), "--shared-layers");
+        Ended opened = move("mail", publicKey(), "--shared-layers", privateKey());
+
+        assertThat(written()).containsAllEntriesOf(first).doesNotContainKey("prod/billing/secrets");
+        assertThat(blind.out())
+                .containsSubsequence(
+                        "did not give them", "billing: mail.password\n", "--key-file", "billing: db.password\n")
+                .doesNotContain("sealing set");
+        assertThat(written().get("prod/mail/secrets")).containsOnlyKeys("db.password");
+        assertThat(opened.out())
+                .containsSubsequence("did not give them", "mail: db.password, mail.password\n")
+                .doesNotContain("--key-file");
+        String otherKey = "--public-key=" + TestSealKey.generate().writePublic(home.resolve("b.pub"));
+        assertThat(blind.err()).doesNotContain("is sealed to");
+        assertThat(move("stock", otherKey, "--shared-layers").err())
+                .contains("prod/shared/secrets is sealed to the key "
+                        + KEY.publicKey().id());
+    }
+
+    @Test
+    void shouldRefuseWhatCannotHaveSharedLayers() {
+        assertThat(move("shared", "--shared-layers").err()).contains("that is where the shared layers are");
+        assertThat(move("a", "--shared-layers", "--config-name=a=a,b,c,d,e,f,g").err())
+                .contains("17 layers");
+        assertThat(move("a", "--config-name=b,a").err()).contains("as in orders=kafka,orders");
+        assertThat(move("a", "--config-name=a=a,b", "--config-name=b=a,b").err())
+                .contains("each list once");
+        assertThat(home.resolve("out")).doesNotExist();
+
+        files.put("shared", Json.object("size", 1, "password", "s3cret"));
+        assertThat(move("shared", publicKey()).exitCode()).isZero();
+        assertThat(move("orders", "--shared-layers").err()).contains("may be one application's");
+    }
+
+    @Test
+    void shouldTakeASavedAnswerForSeveralNamesAsOneApplication() throws IOException {
+        String saved = saved(
+                "orders-db,orders",
+                "prod",
+                Json.object("name", "file:/repo/orders-prod.yml", "source", Map.of("size", 7)),
+                Json.object("name", "file:/repo/orders-db.yml", "source", Map.of("url", "a")));
+        String out = "--out=" + home.resolve("out");
+
+        assertThat(run("migrate", saved, "--to=a", out).err()).contains("--config-name orders=orders-db,orders");
+        run("migrate", saved, "--to=b", out, "--shared-layers");
+        run("migrate", saved, "--to=c", out, "--config-name=orders-db=orders-db,orders", "--shared-layers");
+
+        assertThat(written())
+                .containsOnly(
+                        entry("a/orders-db,orders", Map.of("size", "7", "url", "a")),
+                        entry("b/orders", Map.of("size", "7")),
+                        entry("b/shared/orders-db", Map.of("url", "a")),
+                        entry("c/orders-db", Map.of("url", "a")),
+                        entry("c/shared/orders", Map.of("size", "7")));
+        assertThat(run("migrate", saved, "--to=d", out, "--config-name=orders=orders,orders-db")
+                        .err())
+                .contains("no saved answer has the name orders,orders-db");
+    }
+
+    @Test
+    void shouldLeaveOutWhatIsNoSecretAndNameIt() {
+        files.put(
+                "orders",
+                Json.object(
+                        "credential.issuer-name", "${shop}",
+                        "shop", "Acme",
+                        "credential.url", "amqp://u:s3cret@h",
+                        "credential.sample", "amqp://u:sample@h",
+                        "credential.pin", "s3cret",
+                        "credential.db", "s3cret",
+                        "password", "${credential.db}",
+                        "reset-token-text", "Hello"));
+
+        Ended ended = move(
+                "orders", publicKey(), "--not-secret=credential.*,credential.sample,*-text,typo", "--secret=*.pin");
+
+        assertThat(written().get("prod/orders/secrets"))
+                .containsOnlyKeys("credential.url", "credential.pin", "credential.db");
+        assertThat(ended.out()).contains("--not-secret:\n  orders: credential.sample, reset-token-text, shop\n");
+        assertThat(ended.err()).containsOnlyOnce("matches no key").contains("--not-secret typo");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "${a}/reset             | https://${b}:8443 | shop.example | ''  | a, b",
+                "${a}://${b:x}/s3cret   | https             | shop.example | ''  | a, b",
+                "amqp://u:${a}@${b}     | s3cret            | mq           | a   | b",
+                "redis://${a}@h:${b}    | s3cret            | 6379         | a   | b",
+                "db://u:${a}/x@${b}     | s3cret            | db           | a   | b",
+                "https://${a}/${b}      | hooks.example     | s3cret       | b   | a",
+                "https://${a}/?k=${a}   | s3cret            | unused       | a   | ''",
+                "${a}                   | https://h/${b}    | s3cret       | a b | ''",
+                "amqp://${a}            | ${b}              | u:s3cret@h   | b   | a",
+                "https://${a}${b}       | hooks.example/    | s3cret       | a b | ''"
+            })
+    void shouldFollowNoReferenceThatIsOnlyASchemeOrHost(
+            String secret, String a, String b, String sealed, String named) {
+        files.put("application", Json.object("a", a, "b", b));
+        files.put("orders", Json.object("password-url", secret));
+
+        Ended ended = move("orders", publicKey());
+
+        assertThat(written().get("prod/orders/secrets").keySet())
+                .filteredOn(key -> key.length() == 1)
+                .containsExactlyElementsOf(sealed.isEmpty() ? List.of() : List.of(sealed.split(" ")));
+        assertThat(ended.out()
+                        .lines()
+                        .dropWhile(line -> !line.contains("scheme or host"))
+                        .skip(1)
+                        .limit(1))
+                .containsExactlyElementsOf(named.isEmpty() ? List.of() : List.of("  orders, prod: " + named));
+    }
+
+    @Test
+    void shouldNameWhatConcernsTheOldClient() throws IOException {
+        files.put("application", Json.object("spring.cloud.config.overrideNone", true));
+        files.put(
+                "orders", Json.object("rules", "${spring.cloud.config.uri}/a", "commit", "${config.client.version:}"));
+        Path token = Files.writeString(home.resolve("token"), "s3cret");
+
+        Ended ended = move("orders,application-x", "--label=a,b", "--from-token-file=" + token);
+
+        assertThat(ended.out())
+                .containsSubsequence("are options of the old client", ": spring.cloud.config.overrideNone\n")
+                .containsSubsequence("refer to options of the old client", "orders: commit, rules\n")
+                .contains("application-PROFILE.yml", "--config-name b=a,b");
+        assertThat(ended.err()).contains("send-all-labels", "--from-vault-token-file", "begins with application-");
+        assertThat(run("migrate", "http://127.0.0.1:1,http://127.0.0.1:2", "--applications=a", "--to=prod", "--check")
+                        .err())
+                .contains("try each in turn");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "prod,production | file:/repo/orders-prod.yml | a                                 | b         | the profile production,",
+                "pro             | file:/repo/orders-prod.yml | a                                 | b         | the profile pro,",
+                "prod            | vault:orders,prod          | a                                 | b         | ''",
+                "prod            | file:/repo/orders.yml      | spring.config.activate.on-profile | prod & eu | ''",
+                "prod            | file:/repo/orders.yml      | spring.profiles.group.prod[0]     | eu        | ''",
+                "default         | file:/repo/orders.yml      | a                                 | b         | ''",
+                "default         | file:/repo/orders.yml      | spring.profiles.include           | eu        | activate profiles"
+            })
+    void shouldWarnOfProfilesThatGiveOtherValuesThanMeant(
+            String profiles, String source, String key, String value, String warning) throws IOException {
+        String saved = saved("orders", profiles, Json.object("name", source, "source", Map.of(key, value)));
+
+        Ended ended = run("migrate", saved, "--to=prod", "--out=" + home.resolve("out"));
+
+        assertThat(ended.err()).contains(warning).hasLineCount(warning.isEmpty() ? 0 : 1);
+    }
+
+    @Test
+    void shouldCheckThroughTheSharedLayers() throws IOException {
+        shareSecrets();
+        String orders = "--config-name=orders=orders,kafka";
+        try (ShopCluster.Nodes nodes = ShopCluster.Nodes.start(1)) {
+            environment.putAll(nodes.urlEnvironment());
+            move("billing", orders, "--shared-layers", publicKey());
+            run("plan", home.resolve("out").toString(), "--in=prod", "--out=" + home.resolve("plan"));
+            assertThat(run("apply", home.resolve("plan").toString()).exitCode()).isZero();
+            nodes.all()
+                    .get(0)
+                    .sealing("prod/shared/secrets")
+                    .to(KEY.publicKey())
+                    .join();
+            assertThat(migrate("billing", orders, "--shared-layers", "--check").out())
+                    .containsSubsequence("as ciphertext", "orders: kafka.password\n", "not compared", "db.password\n");
+            nodes.all()
+                    .get(0)
+                    .sealing("prod/shared/kafka/secrets")
+                    .to(KEY.publicKey())
+                    .join();
+
+            Ended same = migrate("billing", orders, "--shared-layers", "--check", privateKey());
+            files.put("kafka", Json.object("acks", "all", "kafka.password", "new s3cret"));
+            Ended changed = migrate("billing", orders, "--shared-layers", "--check", privateKey());
+
+            assertThat(same.out()).isEqualTo("no difference found\n");
+            assertThat(same.err())
+                    .contains("assumed", "prod/shared/kafka, prod/shared/kafka/secrets, prod/shared/secrets");
+            assertThat(changed.out()).containsSubsequence("another value", "orders: kafka.password\n");
+            assertThat(migrate("billing", "--check").err()).contains("give --shared-layers");
+        }
+    }
+
+    /** The profile's shared file beats {@code kafka.yml}. */
+    private void shareSecrets() {
+        files.put("application-prod", Json.object("db.password", "s3cret", "timeout", "2s"));
+        files.put("kafka", Json.object("acks", "all", "kafka.password", "s3cret", "db.password", "old s3cret"));
+        files.put("orders", Json.object("acks", "1", "size", 7));
+    }
+
+    private String saved(String name, String profiles, Object... sources) throws IOException {
+        var answer = Json.object("name", name, "profiles", List.of(profiles), "propertySources", List.of(sources));
+        return Files.writeString(home.resolve("answer.json"), Json.write(answer))
+                .toString();
+    }
+
+    private String privateKey() {
+        return "--key-file=" + KEY.writePrivate(home.resolve("a.key"));
+    }
+
     private void serve(HttpExchange exchange) throws IOException {
         requests.add(
                 exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization"));
         String name = exchange.getRequestURI().getPath().split("/", -1)[1];
-        var sources = Stream.of(name, "application")
+        List<String> names = new ArrayList<>(List.of(("application," + name).split(",", -1)));
+        Collections.reverse(names);
+        var sources = Stream.concat(names.stream().map(one -> one + "-prod"), names.stream())
                 .distinct()
                 .filter(files::containsKey)
                 .map(file -> Json.object("name", "file:/repo/" + file + ".yml", "source", files.get(file)))

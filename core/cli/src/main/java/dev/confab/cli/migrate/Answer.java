@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,10 +27,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * What Spring Cloud Config answers for one application. Immutable.
  *
+ * @param names those for which the server was asked, the strongest last; one of them is the application
+ * @param profiles empty if the answer does not say
  * @param sources the strongest first
  * @param values what the application binds, in its order
  */
-record Answer(String application, List<Source> sources, Map<String, String> values) {
+record Answer(
+        String application,
+        List<String> names,
+        List<String> profiles,
+        List<Source> sources,
+        Map<String, String> values) {
 
     static final int BYTES_MAX = 64 << 20;
 
@@ -47,14 +56,50 @@ record Answer(String application, List<Source> sources, Map<String, String> valu
                     .toList();
         }
 
+        /** Whether its name, its condition or a group has that profile as a word. Each backend names its sources otherwise. */
+        boolean mentions(String profile) {
+            Stream<String> directives = values.entrySet().stream()
+                    .filter(entry -> SpringKeys.isDirective(entry.getKey()))
+                    .map(entry -> SpringKeys.isCondition(entry.getKey()) ? entry.getValue() : entry.getKey());
+            Pattern word = Pattern.compile("(?<!\\w)" + Pattern.quote(profile) + "(?!\\w)");
+            return Stream.concat(Stream.of(name), directives).anyMatch(word.asPredicate());
+        }
+
         boolean isFor(List<String> profiles) {
             return condition().equals(profiles)
                     || profiles.stream().anyMatch(profile -> name.contains("-" + profile + "."));
         }
     }
 
-    Answer(String application, List<Source> sources) {
-        this(application, sources, merged(sources));
+    Answer(String application, List<String> profiles, List<Source> sources) {
+        this(application, List.of(application), profiles, sources, merged(sources));
+    }
+
+    /** Returns the answer for a name such as {@code common,orders} as that of one application, which is among those names. */
+    Answer as(String name) {
+        return new Answer(name, split(application), profiles, sources, values);
+    }
+
+    /** Its names beside its own and {@code application}, the strongest first. */
+    List<String> otherNames() {
+        List<String> others = new ArrayList<>(names);
+        others.removeAll(List.of(application, ConfigServer.SHARED_APPLICATION));
+        Collections.reverse(others);
+        return others;
+    }
+
+    /** Those of all sources, also the ones that a stronger source replaces. */
+    Stream<Map.Entry<String, String>> entries() {
+        return sources.stream().flatMap(source -> source.values.entrySet().stream());
+    }
+
+    /** Splits a list of names or profiles at its commas. */
+    static List<String> split(String list) {
+        return Stream.of(list.split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .toList();
     }
 
     static Answer read(Path file) {
@@ -79,8 +124,15 @@ record Answer(String application, List<Source> sources, Map<String, String> valu
             if (!(body.members().get("propertySources") instanceof List<?> sources)) {
                 throw new IllegalArgumentException("it has no propertySources");
             }
+            List<String> profiles = body.members().get("profiles") instanceof List<?> listed
+                    ? listed.stream()
+                            .flatMap(one -> split(String.valueOf(one)).stream())
+                            .toList()
+                    : List.of();
             return new Answer(
-                    body.text("name"), sources.stream().map(Answer::source).toList());
+                    body.text("name"),
+                    profiles,
+                    sources.stream().map(Answer::source).toList());
         } catch (IllegalArgumentException e) {
             throw new RefusedException(List.of(origin
                     + " is not the JSON that a Config Server answers at /APPLICATION/PROFILES: " + e.getMessage()));
@@ -115,20 +167,28 @@ record Answer(String application, List<Source> sources, Map<String, String> valu
         return SpringKeys.merged(sources.stream().map(Source::values).toList());
     }
 
-    /** Those that are named as shared files are, and not after this application. */
-    List<Source> sourcesNamedAsShared() {
-        Pattern own = Pattern.compile(
-                "[/\\\\:\\[]" + Pattern.quote(application) + "([/\\\\]application|(-[\\w-]*)?\\.(ya?ml|properties))");
+    /** Those that are named after that one of its other names; for {@code application}, those that are named as shared files are. */
+    List<Source> sourcesNamedAfter(String name) {
         return sources.stream()
-                .filter(source -> SHARED_NAME.matcher(source.name).find()
-                        && !own.matcher(source.name).find())
+                .filter(source -> !name.equals(application) && nameOf(source).equals(Optional.of(name)))
                 .toList();
+    }
+
+    /** {@code orders-db.yml} belongs to the name {@code orders-db} rather than to a profile of {@code orders}. */
+    private Optional<String> nameOf(Source source) {
+        return names.stream()
+                .filter(name -> Pattern.compile("[/\\\\:\\[]" + Pattern.quote(name)
+                                + "([/\\\\]application|(-[\\w-]*)?\\.(ya?ml|properties))")
+                        .matcher(source.name)
+                        .find())
+                .max(Comparator.comparing(String::length))
+                .or(() -> Optional.of(ConfigServer.SHARED_APPLICATION)
+                        .filter(name -> SHARED_NAME.matcher(source.name).find()));
     }
 
     /** The keys whose values the server has not decrypted. It renames one that it has failed on. */
     Stream<String> undecrypted() {
-        return sources.stream()
-                .flatMap(source -> source.values.entrySet().stream())
+        return entries()
                 .filter(entry -> entry.getValue().startsWith("{cipher}")
                         || (entry.getKey().startsWith("invalid.")
                                 && entry.getValue().equals("<n/a>")))

@@ -19,10 +19,27 @@ import java.util.stream.Stream;
  */
 record ApplicationLayers(Map<String, String> secrets, Map<String, String> own, List<Map<String, String>> below) {
 
-    /** Takes as much from the shared layers as keeps the values, and the order of the maps in which it matters. */
-    ApplicationLayers completed(Map<String, String> wanted, MapOrder order) {
+    /** Divides the values that the application holds itself. */
+    static ApplicationLayers of(Map<String, String> held, Set<String> sealed, List<Map<String, String>> below) {
+        Map<String, String> secrets = new LinkedHashMap<>();
+        Map<String, String> own = new LinkedHashMap<>();
+        held.forEach((key, value) -> (sealed.contains(key) ? secrets : own).put(key, value));
+        return new ApplicationLayers(secrets, own, below);
+    }
+
+    boolean holds(String key) {
+        return secrets.containsKey(key) || own.containsKey(key);
+    }
+
+    /**
+     * Takes as much from the shared layers as keeps the values, and the order of the maps in which it matters.
+     *
+     * @param sealed the keys that go into {@code secrets} if they are copied
+     */
+    ApplicationLayers completed(Map<String, String> wanted, Set<String> sealed, MapOrder order) {
         Map<String, String> got = merged();
         Set<String> keys = new HashSet<>(own.keySet());
+        keys.addAll(secrets.keySet());
         wanted.keySet().stream()
                 .filter(key -> !Objects.equals(wanted.get(key), got.get(key)))
                 .forEach(keys::add);
@@ -32,9 +49,8 @@ record ApplicationLayers(Map<String, String> secrets, Map<String, String> own, L
         MapOrder.reordered(wanted.keySet(), got.keySet()).stream()
                 .filter(order::mattersIn)
                 .forEach(parent -> keys.addAll(parent.keys()));
-        Map<String, String> more = groupsOf(keys, wanted);
-        more.keySet().removeAll(secrets.keySet());
-        return more.equals(own) ? this : new ApplicationLayers(secrets, more, below).completed(wanted, order);
+        ApplicationLayers more = of(groupsOf(keys, wanted), sealed, below);
+        return more.equals(this) ? this : more.completed(wanted, sealed, order);
     }
 
     /** What a node gives the application, in its order. If every layer is sorted, no order is stored and the result is sorted. */

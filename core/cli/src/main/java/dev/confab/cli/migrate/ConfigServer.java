@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record ConfigServer(String url, Map<String, String> headers, Optional<SSLSocketFactory> tls, Duration timeout) {
 
     /** The name for which the server reads only its shared files. */
-    private static final String SHARED_APPLICATION = "application";
+    static final String SHARED_APPLICATION = "application";
 
     Answer ask(String application, List<String> profiles, @Nullable String label) {
         String address = url + "/" + encoded(application) + "/"
@@ -49,9 +49,9 @@ record ConfigServer(String url, Map<String, String> headers, Optional<SSLSocketF
     }
 
     /** Empty if the server refuses, as one with a repository for each application does. */
-    Optional<Answer> askShared(List<String> profiles, @Nullable String label) {
+    Optional<Answer> askIfServed(String name, List<String> profiles, @Nullable String label) {
         try {
-            return Optional.of(ask(SHARED_APPLICATION, profiles, label));
+            return Optional.of(ask(name, profiles, label));
         } catch (RefusedException e) {
             return Optional.empty();
         }

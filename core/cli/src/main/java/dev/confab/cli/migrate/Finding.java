@@ -7,7 +7,7 @@ enum Finding {
     NOT_DECRYPTED(
             "The old server has not decrypted these. Give it their key, and leave spring.cloud.config.server.encrypt.enabled on; or correct or remove them there"),
     UNPROTECTED(
-            "These look like secrets, and the directory is meant for Git. Seal them with --public-key, or give --plain-secrets. This guess can miss some: add them with --secret"),
+            "These look like secrets, and the directory is meant for Git. Seal them with --public-key, or give --plain-secrets. This guess can miss some: add them with --secret. Leave out those that are none with --not-secret"),
     OTHER_VALUE("These have another value in Confab"),
     MISSING("The old server has these, and Confab does not"),
     ADDED(
@@ -24,8 +24,19 @@ enum Finding {
     PENDING("These values are temporary or have a scheduled change, and only their present value was compared"),
     CLIENT_DEPENDENT(
             "A client with spring.config.import may have another value for these and for what refers to them, from a document with on-profile that the server ranks lower. Compare them with /actuator/env of a running instance"),
+    NEW_SECRET(
+            "These applications can read these secrets of a shared layer, which the old server did not give them. If they must not, delete their new files, and move them without --shared-layers"),
+    ASSUMED(
+            "These come from a sealed file that the directory had, and may have another value there. To compare them, move again with --key-file, or give it to --check"),
     SEALED("These are sealed"),
     PLAIN("These look like secrets, and are in the files in the clear"),
+    READABLE_HOST(
+            "A secret refers to these, but they are only the scheme or host of a URL, so they stay readable. If one is a secret, move again with --secret KEY"),
+    NOT_SECRET("These look like secrets, and stay readable because of --not-secret"),
+    OLD_CLIENT_OPTION(
+            "These are options of the old client, which Confab ignores. With allow-override, override-none or override-system-properties, an application's own files or variables may have won over the old server; Confab always beats files and loses to variables"),
+    OLD_CLIENT_REFERENCE(
+            "These refer to options of the old client, which go away with it. If one is the address of a file on the old server, serve that file elsewhere; Confab serves none"),
     TOO_LATE(
             "Spring Boot reads these before Confab starts. Set them in the application's own files or its environment. For logging.file.name and logging.file.path you can set confab.configure-logging=true there instead, which lets their writers choose the log's path"),
     DIRECTIVE(

@@ -41,12 +41,16 @@ final class Findings {
                 Finding.TOO_LATE,
                 name,
                 values.keySet().stream().filter(key -> SpringKeys.isTooLate(key) || key.startsWith("confab.")));
+        List<String> served = answer.entries().map(Map.Entry::getKey).toList();
         add(
                 Finding.DIRECTIVE,
                 name,
-                answer.sources().stream()
-                        .flatMap(source -> source.values().keySet().stream())
-                        .filter(key -> SpringKeys.isDirective(key) && !SpringKeys.isCondition(key)));
+                served.stream().filter(key -> SpringKeys.isDirective(key) && !SpringKeys.isCondition(key)));
+        add(Finding.OLD_CLIENT_OPTION, name, served.stream().filter(OldClient::isOption));
+        add(
+                Finding.OLD_CLIENT_REFERENCE,
+                name,
+                values.keySet().stream().filter(key -> OldClient.isReferredToBy(values.getOrDefault(key, ""))));
         List<String> respelled = answer.respelled().toList();
         add(Finding.RESPELLED, name, respelled.stream());
         respelled.forEach(key -> add(Finding.RESPELLED, name, containing("${" + key, values)));

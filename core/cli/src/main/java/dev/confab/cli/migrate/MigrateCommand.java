@@ -3,12 +3,15 @@ package dev.confab.cli.migrate;
 import dev.confab.LayeredMap;
 import dev.confab.cli.ProgramCommand;
 import dev.confab.cli.Report;
+import dev.confab.cli.sealing.KeyFiles;
 import dev.confab.internal.text.Escapes;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,7 +22,8 @@ import picocli.CommandLine.Parameters;
         description = "Moves applications from Spring Cloud Config into a directory for plan and apply.",
         footer = {
             "  confab migrate http://config:8888 --applications orders,billing --profiles prod --to prod --out config/",
-            "  confab migrate orders.json billing.json --to prod --out config/ --public-key prod.pub",
+            "  confab migrate orders.json billing.json --to prod --out config/ --public-key prod.pub --shared-layers",
+            "  confab migrate http://config:8888 --config-name orders=kafka,orders --profiles prod --to prod --out config/",
             "  confab migrate http://config:8888 --applications orders,billing --profiles prod --to prod --check"
         })
 public final class MigrateCommand extends ProgramCommand {
@@ -37,6 +41,12 @@ public final class MigrateCommand extends ProgramCommand {
     private List<String> applications = new ArrayList<>();
 
     @Option(
+            names = "--config-name",
+            paramLabel = "NAME=NAMES",
+            description = "An application with several names in spring.cloud.config.name; may be repeated.")
+    private List<String> configNames = new ArrayList<>();
+
+    @Option(
             names = "--profiles",
             paramLabel = "PROFILE",
             split = ",",
@@ -52,6 +62,11 @@ public final class MigrateCommand extends ProgramCommand {
             paramLabel = "PATH",
             description = "The shared namespace, such as prod. Each application gets PATH/NAME.")
     private String prefix = "";
+
+    @Option(
+            names = "--shared-layers",
+            description = "Write shared secrets and the files of further names once, below PATH/shared.")
+    private boolean hasSharedLayers;
 
     @Option(names = "--out", paramLabel = "DIRECTORY", description = "Where to add the files. Needs no cluster.")
     private @Nullable Path out;
@@ -76,6 +91,13 @@ public final class MigrateCommand extends ProgramCommand {
     private List<String> secrets = new ArrayList<>();
 
     @Option(
+            names = "--not-secret",
+            paramLabel = "KEY",
+            split = ",",
+            description = "Keys that only look like secrets; * stands for any text.")
+    private List<String> notSecrets = new ArrayList<>();
+
+    @Option(
             names = "--keep-order",
             paramLabel = "MAP",
             split = ",",
@@ -94,33 +116,44 @@ public final class MigrateCommand extends ProgramCommand {
             throw new IllegalArgumentException(
                     "--to must be a namespace such as prod or prod/acme, was " + Escapes.json(prefix));
         }
-        return finish(out == null ? check() : move(out));
+        Layout layout = new Layout(prefix, hasSharedLayers);
+        return finish(out == null ? check(layout) : move(layout, out));
     }
 
-    private Report check() {
-        OldValues old = read();
+    private Report check(Layout layout) {
+        OldValues old = read(layout);
         return program()
                 .use(
                         program().settings().url(),
                         /* isWriting= */ false,
                         /* isDecrypting= */ false,
-                        cluster -> new MoveCheck(cluster, prefix, new MapOrder(ordered)).run(old))
+                        cluster -> new MoveCheck(cluster, layout, new MapOrder(ordered)).run(old))
                 .withWarnings(old.warnings());
     }
 
-    private Report move(Path directory) {
-        Move move = new Move(
-                new TargetDirectory(directory, prefix, profiles),
-                new SecretKeys(secrets),
-                policy(),
-                new MapOrder(ordered));
-        OldValues old = read();
-        return move.run(old, done -> progress("converted", done, old.answers().size()))
+    private Report move(Layout layout, Path path) {
+        TargetDirectory directory = new TargetDirectory(path, profiles);
+        SecretPolicy policy = policy();
+        KeyFiles keys = hasSharedLayers ? program().keyFiles() : new KeyFiles(Map.of());
+        if (login.hasOnlyBearerToken()) {
+            program().warn(OldClient.TOKEN_WARNING);
+        }
+        OldValues old = read(layout);
+        MovedSecrets moved =
+                new MovedSecrets(policy, new KeyPatterns(secrets), new KeyPatterns(notSecrets), old.answers());
+        return new Move(directory, layout, moved, new MapOrder(ordered))
+                .run(
+                        old,
+                        keys,
+                        done -> progress("converted", done, old.answers().size()))
                 .withWarnings(old.warnings());
     }
 
-    private OldValues read() {
-        return from.stream().anyMatch(one -> one.contains("://")) ? askServer() : readFiles();
+    private OldValues read(Layout layout) {
+        ConfigNames names = ConfigNames.parse(configNames);
+        OldValues old = from.stream().anyMatch(one -> one.contains("://")) ? askServer(names) : readFiles(names);
+        old.answers().forEach(layout::requireRoomFor);
+        return old;
     }
 
     private void progress(String verb, int done, int all) {
@@ -138,35 +171,60 @@ public final class MigrateCommand extends ProgramCommand {
         return new SecretPolicy.Seal(publicKey, PublicSealKey.pem(publicKey));
     }
 
-    private OldValues askServer() {
-        List<String> names = stripped(applications);
-        List<String> active = stripped(profiles);
+    private OldValues askServer(ConfigNames several) {
+        List<String> names = Stream.concat(stripped(applications).stream(), several.applications())
+                .distinct()
+                .toList();
         if (from.size() > 1 || names.isEmpty()) {
             throw new IllegalArgumentException("give one address, with --applications");
         } else if (names.size() > APPLICATIONS_MAX) {
             throw new IllegalArgumentException("expected at most " + APPLICATIONS_MAX + " applications, found "
                     + names.size() + "; move them in several runs");
         }
-        if (active.isEmpty()) {
+        if (stripped(profiles).isEmpty()) {
             program().warn("without --profiles, the old server gives the values of the profile default");
-            active = List.of("default");
         }
+        if (label != null && label.contains(",")) {
+            program().warn(OldClient.LABELS_WARNING);
+        }
+        List<String> active = stripped(profiles).isEmpty() ? List.of(OldClient.DEFAULT_PROFILE) : stripped(profiles);
         ConfigServer server = login.connect(from.get(0), program().timeout());
         List<Answer> answers = new ArrayList<>();
         for (String name : names) {
-            answers.add(server.ask(name, active, label));
+            answers.add(several.named(server.ask(several.of(name), active, label)));
             progress("read", answers.size(), names.size());
         }
-        return OldValues.of(answers, server.askShared(active, label));
+        return OldValues.of(answers, name -> server.askIfServed(name, active, label));
     }
 
-    private OldValues readFiles() {
-        List<Answer> answers = from.stream().map(Path::of).map(Answer::read).toList();
+    private OldValues readFiles(ConfigNames several) {
+        List<Answer> answers = from.stream()
+                .map(Path::of)
+                .map(Answer::read)
+                .map(several::named)
+                .map(this::withOneName)
+                .toList();
         if (!applications.isEmpty() || !profiles.isEmpty() || label != null) {
             throw new IllegalArgumentException(
                     "a saved answer has its application, profiles and label; leave out these options");
         }
-        return OldValues.of(answers, Optional.empty());
+        several.requireAllAmong(answers);
+        return OldValues.of(answers, name -> Optional.empty());
+    }
+
+    /** A list of layers cannot have a name with a comma. Without one, scripts may rely on the namespace {@code PATH/a,b}. */
+    private Answer withOneName(Answer answer) {
+        List<String> names = Answer.split(answer.application());
+        if (names.size() < 2) {
+            return answer;
+        }
+        String last = names.get(names.size() - 1);
+        Answer taken = hasSharedLayers ? answer.as(last) : answer;
+        program()
+                .warn("the answer for " + answer.application() + " has several names, and is taken as the application "
+                        + taken.application() + "; choose its name as in --config-name " + last + "="
+                        + String.join(",", names));
+        return taken;
     }
 
     private static List<String> stripped(List<String> names) {

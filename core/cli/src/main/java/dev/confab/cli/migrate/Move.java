@@ -2,9 +2,12 @@ package dev.confab.cli.migrate;
 
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
+import dev.confab.cli.sealing.KeyFiles;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.text.Escapes;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,103 +15,190 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 
-/** Divides the old server's answers into a shared layer, a layer for each application, and one for its secrets. Used once. */
+/** Divides the old server's answers into the shared layers, a layer for each application, and one for its secrets. Used once. */
 final class Move {
 
-    static final String SECRETS = "/secrets";
-
     private final TargetDirectory directory;
-    private final SecretKeys secretKeys;
-    private final SecretPolicy policy;
+    private final Layout layout;
+    private final MovedSecrets secrets;
     private final MapOrder order;
     private final Findings findings = new Findings();
-    private final Findings unprotected = new Findings();
-    private final Set<String> referenced = new HashSet<>();
+    private final Map<String, SharedLayer> shared = new HashMap<>();
     private final NextSteps steps;
 
-    Move(TargetDirectory directory, SecretKeys secretKeys, SecretPolicy policy, MapOrder order) {
+    Move(TargetDirectory directory, Layout layout, MovedSecrets secrets, MapOrder order) {
         this.directory = directory;
-        this.secretKeys = secretKeys;
-        this.policy = policy;
+        this.layout = layout;
+        this.secrets = secrets;
         this.order = order;
-        this.steps = new NextSteps(directory);
+        this.steps = new NextSteps(directory.path(), layout);
     }
 
-    /** @param progress gets the number of applications that are done */
-    Report run(OldValues old, IntConsumer progress) {
-        secretKeys.requireAllFound(old.answers());
-        old.answers().forEach(answer -> referenced.addAll(secretKeys.referencedBySecrets(answer)));
-        List<Map<String, String>> below = new ArrayList<>(directory.sharedLayers());
-        if (!directory.uses(directory.prefix())) {
-            Map<String, String> shared = new LinkedHashMap<>(Answer.merged(old.shared()));
-            shared.keySet()
-                    .removeAll(classifySecrets(directory.prefix(), shared).keySet());
-            directory.add(directory.prefix(), shared);
-            below.add(0, shared);
+    /**
+     * @param keys open the shared secrets that the directory has
+     * @param progress gets the number of applications that are done
+     */
+    Report run(OldValues old, KeyFiles keys, IntConsumer progress) {
+        if (layout.hasSharedLayers() && !directory.values(layout.sharedRoot()).isEmpty()) {
+            throw refusal(layout.sharedRoot()
+                    + " already, so the secrets below it may be one application's; leave out --shared-layers");
         }
+        shareWithAll(Answer.merged(old.shared()), keys);
+        old.answers().stream()
+                .flatMap(answer -> layout.namesWithLayers(answer).stream())
+                .distinct()
+                .forEach(name -> share(layout.sharedLayer(name), old.valuesOf(name), keys));
         int done = 0;
         for (Answer answer : old.answers()) {
-            add(answer, old.ownKeys(answer), below);
+            add(answer, old.ownKeys(answer, layout.namesWithLayers(answer)));
             progress.accept(++done);
         }
-        unprotected.refuseIfAny();
+        secrets.refuseIfUnprotected();
         Set<String> files = directory.write();
         return Report.done(
                         Escapes.line("wrote " + files.size() + (files.size() == 1 ? " file to " : " files to ")
                                         + directory.path())
-                                + "\n" + findings.text() + steps.text(),
+                                + "\n" + findings.text() + steps.text(OldClient.advice(old.answers())),
                         Json.object(
                                 "directory", directory.path().toString(), "files", files, "findings", findings.json()))
-                .with("", steps.json());
+                .with("", steps.json())
+                .withWarnings(secrets.warnings());
     }
 
-    private void add(Answer answer, Set<String> ownKeys, List<Map<String, String>> below) {
-        String name = answer.application();
-        String namespace = directory.prefix() + "/" + name;
-        if (directory.uses(namespace)) {
-            throw new RefusedException(List.of(
-                    directory.path() + " has files for " + namespace + " already; leave " + name
-                            + " out, or delete them to move it again",
-                    "nothing was written"));
+    /** A new file for the prefix would change the applications that are below it. One for an added layer changes nobody. */
+    private void shareWithAll(Map<String, String> values, KeyFiles keys) {
+        String prefix = layout.prefix();
+        LayerList.usual(prefix).forEach(parent -> keep(SharedLayer.plain(parent, directory.values(parent))));
+        boolean isNew = !directory.uses(prefix);
+        Map<String, String> sealed =
+                isNew || layout.hasSharedLayers() ? secrets.classify(prefix, values, Set.of(), findings) : Map.of();
+        if (isNew) {
+            addPlain(prefix, values, sealed);
         }
+        String namespace = layout.sharedSecrets();
+        if (layout.hasSharedLayers() && directory.uses(namespace)) {
+            keepStored(namespace, values, keys);
+        } else if (layout.hasSharedLayers()) {
+            keep(SharedLayer.sealed(namespace, sealed));
+            addSealed(namespace, namespace, sealed);
+        }
+    }
+
+    private void share(String namespace, Map<String, String> values, KeyFiles keys) {
+        String ofSecrets = namespace + Layout.SECRETS;
+        if (directory.uses(namespace)) {
+            keepStored(namespace, values, keys);
+            keepStored(ofSecrets, values, keys);
+            return;
+        }
+        Map<String, String> sealed = secrets.classify(namespace, values, Set.of(), findings);
+        addPlain(namespace, values, sealed);
+        keep(SharedLayer.sealed(ofSecrets, sealed));
+        addSealed(ofSecrets, ofSecrets, sealed);
+    }
+
+    private void add(Answer answer, Set<String> ownKeys) {
+        String name = answer.application();
+        String namespace = layout.namespace(name);
+        if (directory.uses(namespace)) {
+            throw refusal(namespace + " already; leave " + name + " out, or delete them to move it again");
+        }
+        List<SharedLayer> added = withKeys(layout.added(answer));
+        List<SharedLayer> below = new ArrayList<>(added);
+        below.addAll(withKeys(LayerList.usual(layout.prefix())));
+
         Map<String, String> wanted = answer.values();
-        Map<String, String> secrets = classifySecrets(name, wanted);
-        Map<String, String> own = new LinkedHashMap<>(wanted);
-        own.keySet().removeIf(key -> !ownKeys.contains(key) || secrets.containsKey(key));
-        ApplicationLayers layers = new ApplicationLayers(secrets, own, below).completed(wanted, order);
+        Set<String> sharedSecrets = sharedSecretsAmong(wanted, added);
+        Map<String, String> sealed = secrets.classify(name, wanted, sharedSecrets, findings);
+        Map<String, String> held = new LinkedHashMap<>(wanted);
+        held.keySet()
+                .removeIf(key -> !ownKeys.contains(key) && (!sealed.containsKey(key) || sharedSecrets.contains(key)));
+        ApplicationLayers layers = ApplicationLayers.of(
+                        held,
+                        sealed.keySet(),
+                        below.stream().map(SharedLayer::values).toList())
+                .completed(wanted, sealed.keySet(), order);
 
         findings.addLimits(answer);
-        findings.add(Finding.COPIED, name, layers.own().keySet().stream().filter(key -> !own.containsKey(key)));
+        findings.add(
+                Finding.COPIED,
+                name,
+                wanted.keySet().stream().filter(key -> layers.holds(key) && !held.containsKey(key)));
         findings.addDifferences(name, wanted, layers.merged(), order);
+        nameReadable(sealed, below);
+        added.stream().filter(SharedLayer::isSealed).forEach(layer -> nameUncertain(answer, layers, layer));
         directory.add(namespace, layers.own());
-        if (policy instanceof SecretPolicy.Seal seal && !secrets.isEmpty()) {
-            Map<String, String> sealed = new LinkedHashMap<>(secrets);
-            sealed.replaceAll((key, value) -> seal.key().seal(namespace + SECRETS, key, value));
-            directory.add(namespace + SECRETS, sealed);
-            findings.add(Finding.SEALED, name, sealed.keySet().stream());
+        addSealed(name, namespace + Layout.SECRETS, layers.secrets());
+        steps.add(name, !layers.secrets().isEmpty(), added);
+    }
+
+    private static Set<String> sharedSecretsAmong(Map<String, String> values, List<SharedLayer> added) {
+        return values.entrySet().stream()
+                .filter(entry -> added.stream()
+                        .anyMatch(layer -> layer.isSealed() && layer.has(entry.getKey(), entry.getValue())))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    /** An earlier move may have left a secret of this one in the clear. */
+    private void nameReadable(Map<String, String> sealed, List<SharedLayer> below) {
+        Set<String> keys = secrets.in(sealed);
+        for (SharedLayer layer : below) {
             findings.add(
                     Finding.PLAIN,
-                    directory.prefix(),
-                    secretKeys.in(secrets, referenced).stream()
-                            .filter(key -> below.stream()
-                                    .anyMatch(layer -> Objects.equals(layer.get(key), secrets.get(key)))));
-            steps.addSealed(name, namespace + SECRETS, seal.file());
-        } else {
-            steps.add(name, namespace);
+                    layout.isAdded(layer.namespace()) ? layer.namespace() : layout.prefix(),
+                    keys.stream().filter(key -> !layer.isSealed() && layer.has(key, sealed.getOrDefault(key, ""))));
         }
     }
 
-    /** Returns what is to be sealed. Without a key that is nothing, and the secrets are named. */
-    private Map<String, String> classifySecrets(String owner, Map<String, String> values) {
-        Set<String> keys = secretKeys.in(values, referenced);
-        if (policy instanceof SecretPolicy.Seal) {
-            return ApplicationLayers.groupsOf(keys, values);
-        } else if (policy instanceof SecretPolicy.Plain) {
-            findings.add(Finding.PLAIN, owner, keys.stream());
-        } else {
-            unprotected.add(Finding.UNPROTECTED, owner, keys.stream());
+    /** A sealed layer of an earlier move may have other secrets than the old server gives this application. */
+    private void nameUncertain(Answer answer, ApplicationLayers layers, SharedLayer layer) {
+        Set<String> unknown = new HashSet<>(layer.values().keySet());
+        answer.entries()
+                .filter(entry -> layer.has(entry.getKey(), entry.getValue()))
+                .forEach(entry -> unknown.remove(entry.getKey()));
+        findings.add(Finding.NEW_SECRET, answer.application(), unknown.stream());
+        findings.add(
+                Finding.ASSUMED, answer.application(), layer.assumed().stream().filter(key -> !layers.holds(key)));
+    }
+
+    private void addPlain(String namespace, Map<String, String> values, Map<String, String> sealed) {
+        Map<String, String> plain = new LinkedHashMap<>(values);
+        plain.keySet().removeAll(sealed.keySet());
+        directory.add(namespace, plain);
+        keep(SharedLayer.plain(namespace, plain));
+    }
+
+    private void addSealed(String owner, String namespace, Map<String, String> values) {
+        if (secrets.policy() instanceof SecretPolicy.Seal seal && !values.isEmpty()) {
+            Map<String, String> sealed = new LinkedHashMap<>(values);
+            sealed.replaceAll((key, value) -> seal.key().seal(namespace, key, value));
+            directory.add(namespace, sealed);
+            findings.add(Finding.SEALED, owner, sealed.keySet().stream());
+            steps.addSealing(namespace, seal.file());
         }
-        return Map.of();
+    }
+
+    private void keepStored(String namespace, Map<String, String> served, KeyFiles keys) {
+        secrets.warnOfOtherKey(namespace, directory.values(namespace));
+        keep(SharedLayer.stored(namespace, directory.values(namespace), served, keys));
+    }
+
+    private void keep(SharedLayer layer) {
+        shared.put(layer.namespace(), layer);
+    }
+
+    /** An application warns of an added layer without keys. */
+    private List<SharedLayer> withKeys(List<String> namespaces) {
+        return namespaces.stream()
+                .map(namespace -> Objects.requireNonNull(shared.get(namespace)))
+                .filter(layer -> !layer.values().isEmpty())
+                .toList();
+    }
+
+    private RefusedException refusal(String what) {
+        return new RefusedException(List.of(directory.path() + " has files for " + what, "nothing was written"));
     }
 }

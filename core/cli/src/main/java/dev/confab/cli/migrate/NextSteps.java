@@ -8,48 +8,72 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The commands and options that finish a move. Confined to one thread. */
 final class NextSteps {
 
-    private final TargetDirectory directory;
+    private final Path directory;
+    private final Layout layout;
     private final List<String> sealings = new ArrayList<>();
     private final Map<String, List<String>> options = new LinkedHashMap<>();
+    private final Set<String> addedLayers = new TreeSet<>();
+    private final Set<String> unsealed = new TreeSet<>();
 
-    NextSteps(TargetDirectory directory) {
+    NextSteps(Path directory, Layout layout) {
         this.directory = directory;
+        this.layout = layout;
     }
 
-    void add(String application, String namespace) {
-        options.put(application, List.of("confab.namespace=" + namespace, "confab.exact-values=true"));
-    }
-
-    void addSealed(String application, String namespace, Path publicKey) {
+    void addSealing(String namespace, Path publicKey) {
         sealings.add(ShellLine.of("confab sealing set", "--yes", List.of(namespace, publicKey.toString())));
-        options.put(
-                application,
-                List.of(
-                        "confab.namespace=" + namespace,
-                        "confab.exact-values=true",
-                        "confab.unseal.prefix=" + namespace,
-                        "confab.unseal.keys=PRIVATE_KEY_FILE"));
     }
 
-    String text() {
+    /** @param added the highest first */
+    void add(String application, boolean hasSecrets, List<SharedLayer> added) {
+        String namespace = layout.namespace(application) + (hasSecrets ? Layout.SECRETS : "");
+        List<String> names = added.stream().map(SharedLayer::namespace).toList();
+        List<String> sealed = new ArrayList<>(hasSecrets ? List.of(namespace) : List.of());
+        added.stream().filter(SharedLayer::isSealed).forEach(layer -> sealed.add(layer.namespace()));
+
+        List<String> own = new ArrayList<>(List.of("confab.namespace=" + namespace, "confab.exact-values=true"));
+        if (!names.isEmpty()) {
+            own.add("confab.layers=" + String.join(",", layout.layers(namespace, names)));
+        }
+        for (int at = 0; at < sealed.size(); at++) {
+            String entry = sealed.size() == 1 ? "confab.unseal" : "confab.unseal[" + at + "]";
+            own.addAll(List.of(entry + ".prefix=" + sealed.get(at), entry + ".keys=PRIVATE_KEY_FILE"));
+        }
+        own.add("confab.history.on-demand=true");
+        options.put(application, own);
+        addedLayers.addAll(names);
+        unsealed.addAll(sealed);
+    }
+
+    /** @param advice further lines */
+    String text(List<String> advice) {
         List<String> lines = new ArrayList<>(List.of(
                 "",
                 "Read the files before you commit them. The guess at secrets can miss some: move again with --secret KEY.",
                 "apply removes the keys that a file lacks. If the cluster has values that this directory did not have,",
                 "begin again with confab export --all into an empty directory, and migrate into that.",
-                "",
-                "Store the files with these commands:"));
+                ""));
+        lines.addAll(advice);
+        lines.addAll(List.of("", "Store the files with these commands:"));
         commands().forEach(command -> lines.add("  " + command));
         lines.addAll(List.of(
                 "",
                 "Give the applications these options"
-                        + (sealings.isEmpty() ? ":" : ", and org.bouncycastle:bcprov-jdk18on if they unseal:")));
+                        + (unsealed.isEmpty() ? ":" : ", and org.bouncycastle:bcprov-jdk18on if they unseal:")));
         options.forEach((application, own) -> lines.add("  " + application + ": " + String.join(" ", own)));
+        if (!addedLayers.isEmpty()) {
+            lines.addAll(List.of(
+                    "", "If the cluster enforces grants, let each application read the shared layers in its list:"));
+            addedLayers.forEach(layer -> lines.add(
+                    "  " + ShellLine.of("confab access grant", "--exact", List.of("cert:NAME", layer, "READ"))));
+        }
         return Escapes.lines(lines.stream());
     }
 
@@ -60,8 +84,8 @@ final class NextSteps {
     private List<String> commands() {
         String plan = ShellLine.of(
                 "confab plan",
-                ShellLine.of("--in", directory.prefix()) + " --out plan.json",
-                List.of(directory.path().toString()));
+                ShellLine.of("--in", layout.prefix()) + " --out plan.json",
+                List.of(directory.toString()));
         return Stream.concat(sealings.stream(), Stream.of(plan, "confab apply plan.json"))
                 .toList();
     }

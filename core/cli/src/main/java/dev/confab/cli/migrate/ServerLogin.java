@@ -52,7 +52,10 @@ final class ServerLogin {
 
     ConfigServer connect(String url, Duration timeout) {
         Matcher parts = ADDRESS.matcher(url);
-        if (!parts.matches()) { // it may have a password, so it is not quoted
+        if (url.matches("(?is).*,\\s*https?://.*")) {
+            throw new IllegalArgumentException(
+                    "expected one address of the old server, found a list; its clients try each in turn, so give the first that answers");
+        } else if (!parts.matches()) { // it may have a password, so it is not quoted
             throw new IllegalArgumentException(
                     "the old server's address must be like https://config:8888, without a user or a query;"
                             + " give a login with --from-user and --from-password-file");
@@ -78,6 +81,10 @@ final class ServerLogin {
                         .map(pem ->
                                 HttpEndpoint.trusting("--from-authority", pem).getSocketFactory()),
                 timeout);
+    }
+
+    boolean hasOnlyBearerToken() {
+        return tokenFile != null && vaultTokenFile == null;
     }
 
     private Optional<String> authorization() {

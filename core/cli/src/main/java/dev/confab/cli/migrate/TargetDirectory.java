@@ -1,6 +1,5 @@
 package dev.confab.cli.migrate;
 
-import dev.confab.LayeredMap;
 import dev.confab.cli.Failure;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.git.ExportFiles;
@@ -10,7 +9,6 @@ import dev.confab.internal.directory.ConfigDirectory;
 import dev.confab.internal.directory.NamespaceFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -18,20 +16,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** The directory for {@code plan}: the files that it has, and those that a move adds, all or none. Used once. */
 final class TargetDirectory {
 
     private final Path directory;
-    private final String prefix;
     private final Map<String, Map<String, String>> present;
     private final NavigableMap<String, String> textsByPath = new TreeMap<>();
 
-    /** @param prefix the shared namespace */
-    TargetDirectory(Path directory, String prefix, List<String> profiles) {
+    TargetDirectory(Path directory, List<String> profiles) {
         this.directory = directory;
-        this.prefix = prefix;
         this.present = Files.exists(directory)
                 ? ConfigDirectory.read(directory, null, profiles, warning -> {}).values()
                 : Map.of();
@@ -41,23 +35,14 @@ final class TargetDirectory {
         return directory;
     }
 
-    String prefix() {
-        return prefix;
-    }
-
     /** Whether it has values at or below that namespace, which a new file for it would replace or change. */
     boolean uses(String namespace) {
         return present.keySet().stream().anyMatch(other -> ConfigDirectory.isIn(namespace, other));
     }
 
-    /** The shared layers that it has, the highest first. */
-    List<Map<String, String>> sharedLayers() {
-        Stream<String> names = present.keySet().stream()
-                .filter(name -> ConfigDirectory.isIn(name, prefix))
-                .sorted(Comparator.reverseOrder());
-        return Stream.concat(names, Stream.of(LayeredMap.GLOBAL))
-                .map(name -> present.getOrDefault(name, Map.of()))
-                .toList();
+    /** The values that it had for that namespace before the move. */
+    Map<String, String> values(String namespace) {
+        return present.getOrDefault(namespace, Map.of());
     }
 
     /** Takes YAML if that reads back as the same keys in the same order, and else a properties file. */
