@@ -17,6 +17,7 @@
 
   <properties>
     <!-- For the execution spring-cloud only. -->
+    <spring-cloud-config.version>5.0.5</spring-cloud-config.version>
     <spring-cloud-gateway.version>5.0.5</spring-cloud-gateway.version>
     <spring-cloud-openfeign.version>5.0.4</spring-cloud-openfeign.version>
     <resilience4j.version>2.4.0</resilience4j.version>
@@ -165,9 +166,9 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <test>SpringCloudTest, LiveEqualsFreshTest</test>
+              <test>SpringCloudTest, LiveEqualsFreshTest, OldClientComparisonTest</test>
               <reportNameSuffix>spring-cloud</reportNameSuffix>
-              <argLine>${confab.tests.jvm} -Dconfab.spring-cloud=true -Dsimulation.seeds=1</argLine>
+              <argLine>${confab.tests.jvm} -Dconfab.spring-cloud=true -Dspring.cloud.config.enabled=false -Dsimulation.seeds=1</argLine>
               <!-- Spring Cloud runs on a Boot that it supports, not on the newest. -->
               <classpathDependencyExcludes>
                 <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
@@ -225,6 +226,17 @@
                   <groupId>org.springframework.cloud</groupId>
                   <artifactId>spring-cloud-starter-openfeign</artifactId>
                   <version>${spring-cloud-openfeign.version}</version>
+                  <exclusions>
+                    <exclusion>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-starter-logging</artifactId>
+                    </exclusion>
+                  </exclusions>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>org.springframework.cloud</groupId>
+                  <artifactId>spring-cloud-config-client</artifactId>
+                  <version>${spring-cloud-config.version}</version>
                   <exclusions>
                     <exclusion>
                       <groupId>org.springframework.boot</groupId>
