@@ -120,6 +120,11 @@ final class RandomMovesTest {
                     compare(application.getKey(), application.getValue(), opened, outcome);
                 }
                 files.remove(List.of("application", "common", "none").get(random.nextInt(3)));
+                if (random.nextBoolean()) { // somebody changes all passwords
+                    files.values()
+                            .forEach(file -> file.replaceAll(
+                                    (key, value) -> value.toString().replace("s3cret", "new s3cret")));
+                }
             }
         }
     }
@@ -189,10 +194,10 @@ final class RandomMovesTest {
             if (outcome.options().get(application).stream()
                     .anyMatch(option -> option.endsWith(".prefix=" + namespace))) {
                 values.replaceAll((key, stored) -> KEY.key().open(namespace, key, stored));
-                values.forEach(
-                        (key, value) -> assertThat(had.contains(value) || outcome.names("new-secret", application, key))
-                                .as("%s had %s of %s, or the move has named it", application, key, namespace)
-                                .isTrue());
+                values.forEach((key, value) -> assertThat(
+                                had.contains(value) || outcome.names("new-secret|assumed", application, key))
+                        .as("%s had %s of %s, or the move has named it", application, key, namespace)
+                        .isTrue());
             }
             Path copy = opened.resolve(namespace + ".properties");
             Files.createDirectories(copy.getParent());

@@ -181,7 +181,7 @@ record Answer(
                                 + "([/\\\\]application|(-[\\w-]*)?\\.(ya?ml|properties))")
                         .matcher(source.name)
                         .find())
-                .max(Comparator.comparing(String::length))
+                .max(Comparator.comparingInt(String::length))
                 .or(() -> Optional.of(ConfigServer.SHARED_APPLICATION)
                         .filter(name -> SHARED_NAME.matcher(source.name).find()));
     }

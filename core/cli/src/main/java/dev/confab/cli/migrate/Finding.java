@@ -27,7 +27,7 @@ enum Finding {
     NEW_SECRET(
             "These applications can read these secrets of a shared layer, which the old server did not give them. If they must not, delete their new files, and move them without --shared-layers"),
     ASSUMED(
-            "These come from a sealed file that the directory had, and may have another value there. To compare them, move again with --key-file, or give it to --check"),
+            "These are in a sealed shared file of an earlier move, and may have another value there. To compare them, move again with --key-file, or give it to --check"),
     SEALED("These are sealed"),
     PLAIN("These look like secrets, and are in the files in the clear"),
     READABLE_HOST(

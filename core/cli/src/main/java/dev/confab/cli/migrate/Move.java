@@ -128,7 +128,7 @@ final class Move {
                 wanted.keySet().stream().filter(key -> layers.holds(key) && !held.containsKey(key)));
         findings.addDifferences(name, wanted, layers.merged(), order);
         nameReadable(sealed, below);
-        added.stream().filter(SharedLayer::isSealed).forEach(layer -> nameUncertain(answer, layers, layer));
+        added.stream().filter(SharedLayer::isSealed).forEach(layer -> nameUncertain(answer, layer));
         directory.add(namespace, layers.own());
         addSealed(name, namespace + Layout.SECRETS, layers.secrets());
         steps.add(name, !layers.secrets().isEmpty(), added);
@@ -154,14 +154,13 @@ final class Move {
     }
 
     /** A sealed layer of an earlier move may have other secrets than the old server gives this application. */
-    private void nameUncertain(Answer answer, ApplicationLayers layers, SharedLayer layer) {
+    private void nameUncertain(Answer answer, SharedLayer layer) {
         Set<String> unknown = new HashSet<>(layer.values().keySet());
         answer.entries()
                 .filter(entry -> layer.has(entry.getKey(), entry.getValue()))
                 .forEach(entry -> unknown.remove(entry.getKey()));
         findings.add(Finding.NEW_SECRET, answer.application(), unknown.stream());
-        findings.add(
-                Finding.ASSUMED, answer.application(), layer.assumed().stream().filter(key -> !layers.holds(key)));
+        findings.add(Finding.ASSUMED, answer.application(), layer.assumed().stream());
     }
 
     private void addPlain(String namespace, Map<String, String> values, Map<String, String> sealed) {
