@@ -8,11 +8,14 @@ const ATTRIBUTE = new RegExp(`([a-z-]+)=((?:${WORD.source}|,)+)`, 'g');
 
 const RULE = /(?:"(?:[^"\\]|\\.)*"|(?!; )[^"])+/g;
 
+/** What is left of a rule that was made only for its description; see Descriptions.NO_TYPE_MARK. */
+const NO_TYPE_MARK = 'min-length=0';
+
 /** Returns what those rules demand of a value. */
 export const withoutDescriptions = (rules = '') =>
     [...rules.matchAll(RULE)]
         .map(([rule]) => rule.replace(ATTRIBUTE, (whole, name) => (name === 'description' ? '' : whole)).trim())
-        .filter(Boolean)
+        .filter((rule) => rule && rule !== NO_TYPE_MARK)
         .join('; ');
 
 /** @param {string} word */

@@ -130,6 +130,12 @@ describe('layers and descriptions', { timeout: 600_000 }, () => {
         assert.deepEqual(await rules(ORDERS), { hosts: 'min-length=0 description="About hosts.\\nMore."', ratio: mark });
     });
 
+    test('shows no rule for a key that only has a description', async () => {
+        await cluster.api(`PUT descriptions/${BILLING}?key=currency`, { text: 'Of prices' });
+        const rita = await logIn('rita', `browse?ns=${BILLING}`);
+        await rita.sees('currencyOf pricesEUR');
+    });
+
     test('says under a seal that a description is not encrypted', async () => {
         const publicKey = generateKeyPairSync('x25519').publicKey.export({ type: 'spki', format: 'der' }).subarray(-32).toString('base64');
         await cluster.api('PUT sealing/prod/acme/vault', { publicKey });
