@@ -3,8 +3,8 @@ package dev.confab.spring;
 import dev.confab.internal.spring.source.ConfabPropertySource;
 import dev.confab.internal.spring.source.PropertySnapshot;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.NameList;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.springframework.boot.context.event.ApplicationPreparedEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.MutablePropertySources;
@@ -43,7 +43,7 @@ final class OldClientComparison implements ApplicationListener<ApplicationPrepar
             log.warn(
                     "Confab changes these keys from what Spring Cloud Config and the application's own files give: {}."
                             + " If one should keep its old value, store that in Confab, or remove the key there",
-                    listed(changed));
+                    NameList.of(changed, NAMED_KEYS_MAX));
         }
         if (isClientAboveConfab(sources)) {
             log.warn(
@@ -59,11 +59,5 @@ final class OldClientComparison implements ApplicationListener<ApplicationPrepar
                 .map(PropertySource::getName)
                 .takeWhile(name -> !name.equals(ConfabPropertySource.NAME))
                 .anyMatch(MARKERS::contains);
-    }
-
-    private static String listed(List<String> keys) {
-        int more = keys.size() - NAMED_KEYS_MAX;
-        return keys.stream().limit(NAMED_KEYS_MAX).collect(Collectors.joining(", "))
-                + (more > 0 ? " and " + more + " more" : "");
     }
 }

@@ -10,6 +10,7 @@ import dev.confab.internal.json.Json;
 import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.NameList;
+import dev.confab.internal.text.ShellLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -97,7 +98,8 @@ record LayerChoice(List<String> layers, Source source, String reason, Optional<L
         running.ifPresent(answer -> {
             for (LayerListView list : answer.lists()) {
                 if (source == Source.ASSUMED) {
-                    warnings.add("for " + names(list) + ", add --layers " + argument(list.layers()));
+                    String option = ShellLine.of("--layers", String.join(",", list.layers()));
+                    warnings.add("for " + names(list) + ", add " + option);
                 }
                 if (list.unreadable() > 0) {
                     warnings.add("you may not read " + list.unreadable() + " of the layers of " + names(list)
@@ -112,12 +114,6 @@ record LayerChoice(List<String> layers, Source source, String reason, Optional<L
             }
         });
         return warnings;
-    }
-
-    /** Users name the layers, so the shell must not read them as anything else. */
-    private static String argument(List<String> layers) {
-        String text = String.join(",", layers);
-        return text.matches("[\\w./,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private static String names(LayerListView list) {
