@@ -95,6 +95,15 @@ public record ApiRequest(
         return value == null ? this : new ApiRequest(method, path, plus(query, name, value), headers, body, newer);
     }
 
+    /** Returns this with the parameter once for each value. */
+    public ApiRequest withEach(String name, List<String> values) {
+        ApiRequest request = this;
+        for (String value : values) {
+            request = request.withText(name, value);
+        }
+        return request;
+    }
+
     ApiRequest withHeader(String name, String value) {
         Map<String, String> more = new HashMap<>(headers);
         more.put(name, value);

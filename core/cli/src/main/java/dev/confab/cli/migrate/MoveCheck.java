@@ -105,10 +105,7 @@ record MoveCheck(ClusterClient cluster, Layout layout, MapOrder order) {
 
     private ApiRequest request(String operation, List<String> layers) {
         ApiRequest request = ApiRequest.inNamespace("GET", operation, layers.get(0));
-        for (String layer : layout.hasSharedLayers() ? layers : List.<String>of()) {
-            request = request.withText("layer", layer);
-        }
-        return request;
+        return layout.hasSharedLayers() ? request.withEach("layer", layers) : request;
     }
 
     private void compare(Answer answer, LayersView view, Findings findings) {

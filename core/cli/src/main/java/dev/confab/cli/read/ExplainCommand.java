@@ -92,14 +92,9 @@ public final class ExplainCommand extends ClusterCommand {
     }
 
     private ApiRequest request(String operation, LayerChoice choice) {
-        ApiRequest request = ApiRequest.inNamespace("GET", operation, namespace);
-        for (String layer : choice.parameters()) {
-            request = request.withText("layer", layer);
-        }
-        for (String layer : leftOut) {
-            request = request.withText("without", layer);
-        }
-        return request;
+        return ApiRequest.inNamespace("GET", operation, namespace)
+                .withEach("layer", choice.parameters())
+                .withEach("without", leftOut);
     }
 
     /** Origins are sorted, so the order takes a second read. A key that was removed between the two comes last. */
