@@ -239,6 +239,18 @@ public final class ClusterClient implements ClusterReader {
         return send(ApiRequest.inNamespace("GET", "schemas", namespace), SchemaView.class);
     }
 
+    /** The texts of a namespace's rules by their targets; none if the user may not read it. */
+    public Map<String, String> readableRules(String namespace) {
+        try {
+            return schema(namespace).rules();
+        } catch (Problem e) {
+            if (e.type() != Problem.Type.DENIED) {
+                throw e;
+            }
+            return Map.of();
+        }
+    }
+
     public AccessView access() {
         return send(ApiRequest.get("access"), AccessView.class);
     }

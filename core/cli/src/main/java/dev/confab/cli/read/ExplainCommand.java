@@ -195,16 +195,7 @@ public final class ExplainCommand extends ClusterCommand {
 
     /** A parent without keys may be one that the user may not read. */
     private static LayerDescriptions descriptions(ClusterClient cluster, OriginsView origins) {
-        return LayerDescriptions.read(origins.layers(), layer -> {
-            try {
-                return cluster.schema(layer).rules();
-            } catch (Problem e) {
-                if (e.type() != Problem.Type.DENIED) {
-                    throw e;
-                }
-                return Map.of();
-            }
-        });
+        return LayerDescriptions.read(origins.layers(), cluster::readableRules);
     }
 
     private static String lines(DescriptionView description) {

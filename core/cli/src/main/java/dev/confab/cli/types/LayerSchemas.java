@@ -3,7 +3,6 @@ package dev.confab.cli.types;
 import dev.confab.LayeredMap;
 import dev.confab.cli.agent.ValueTypes;
 import dev.confab.cli.client.ClusterClient;
-import dev.confab.internal.api.Problem;
 import dev.confab.internal.format.TypedValue;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.schema.Spellings;
@@ -35,14 +34,7 @@ record LayerSchemas(Schema own, List<Schema> lower, boolean isSealed) {
 
     /** If the namespace itself is denied, the import's own request reports that. */
     private static Schema schema(ClusterClient cluster, String namespace) {
-        try {
-            return Schema.read(new TreeMap<>(cluster.schema(namespace).rules()));
-        } catch (Problem e) {
-            if (e.type() != Problem.Type.DENIED) {
-                throw e;
-            }
-            return Schema.NONE;
-        }
+        return Schema.read(new TreeMap<>(cluster.readableRules(namespace)));
     }
 
     LayerSchemas withOwnRules(Stream<Rule> rules) {
