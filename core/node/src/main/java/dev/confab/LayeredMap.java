@@ -57,7 +57,8 @@ public final class LayeredMap extends ConfigView {
 
     /** As {@link #withLayers(String...)}. */
     public LayeredMap withLayers(List<String> namespaces) {
-        List<String> checked = LayerList.require("the layers", namespaces().get(0), namespaces);
+        String highest = namespaces().get(0);
+        List<String> checked = LayerList.require("the list of layers", highest, namespaces);
         Layers all = new Layers(layers.overrides(), checked);
         if (!all.overrides().isEmpty()) {
             node.overrideLog().add(all);

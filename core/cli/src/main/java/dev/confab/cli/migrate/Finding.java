@@ -7,7 +7,7 @@ enum Finding {
     NOT_DECRYPTED(
             "The old server has not decrypted these. Give it their key, and leave spring.cloud.config.server.encrypt.enabled on; or correct or remove them there"),
     UNPROTECTED(
-            "These look like secrets, and the directory is meant for Git. Seal them with --public-key, or give --plain-secrets. This guess can miss some: add them with --secret. Leave out those that are none with --not-secret"),
+            "These look like secrets, and the directory is meant for Git. Seal them with --public-key, or give --plain-secrets. This guess can miss some: add them with --secret. If one is not a secret, name it with --not-secret"),
     OTHER_VALUE("These have another value in Confab"),
     MISSING("The old server has these, and Confab does not"),
     ADDED(

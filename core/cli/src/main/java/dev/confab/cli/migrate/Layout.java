@@ -79,7 +79,7 @@ record Layout(String prefix, boolean hasSharedLayers) {
                     namespace,
                     "it would have up to " + layers.size() + " layers, and " + LayerList.NAMES_MAX + " are allowed");
         }
-        LayerList.require("the layers of an application", layers.get(0), layers);
+        LayerList.require("an application's list of layers", layers.get(0), layers);
     }
 
     private static IllegalArgumentException refusal(String namespace, String why) {

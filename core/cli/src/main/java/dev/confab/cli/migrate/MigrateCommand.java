@@ -65,7 +65,7 @@ public final class MigrateCommand extends ProgramCommand {
 
     @Option(
             names = "--shared-layers",
-            description = "Write shared secrets and the files of further names once, below PATH/shared.")
+            description = "Write shared secrets and --config-name's other names once, below PATH/shared.")
     private boolean hasSharedLayers;
 
     @Option(names = "--out", paramLabel = "DIRECTORY", description = "Where to add the files. Needs no cluster.")

@@ -95,7 +95,7 @@ final class LayerReads {
         Set<String> names = new LinkedHashSet<>(
                 given.isEmpty()
                         ? LayerList.usual(namespace)
-                        : LayerList.require("the parameters layer", namespace, given));
+                        : LayerList.require("the list of layers", namespace, given));
         names.forEach(Call::namespace);
         for (String left : call.query().all("without")) {
             if (left.equals(namespace) || !names.remove(left)) {

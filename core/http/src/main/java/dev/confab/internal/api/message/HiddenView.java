@@ -41,8 +41,8 @@ public record HiddenView(String namespace, String cause, Map<String, String> key
         return all.isEmpty()
                 ? Optional.empty()
                 : Optional.of("the plaintext of " + warning(all, isOneNamespace(all), verb, verb)
-                        + "; to change the secret, remove the plaintext and write a new one there, since the history keeps"
-                        + " plaintext for every node to read");
+                        + "; every node can read the plaintext in the history, so remove it and write a new secret"
+                        + " into the sealed layer");
     }
 
     private static boolean isOneNamespace(List<HiddenView> all) {
