@@ -56,7 +56,7 @@ record Answer(
                     .toList();
         }
 
-        /** Whether its name, its condition or a group has that profile as a word. Each backend names its sources otherwise. */
+        /** Whether its name, its condition or a group has that profile as a word. Each backend has its own form of source names. */
         boolean mentions(String profile) {
             Stream<String> directives = values.entrySet().stream()
                     .filter(entry -> SpringKeys.isDirective(entry.getKey()))
@@ -80,7 +80,7 @@ record Answer(
         return new Answer(name, split(application), profiles, sources, values);
     }
 
-    /** Its names beside its own and {@code application}, the strongest first. */
+    /** Its config names other than its own and {@code application}, the strongest first. */
     List<String> otherNames() {
         List<String> others = new ArrayList<>(names);
         others.removeAll(List.of(application, ConfigServer.SHARED_APPLICATION));
@@ -88,7 +88,7 @@ record Answer(
         return others;
     }
 
-    /** Those of all sources, also the ones that a stronger source replaces. */
+    /** The entries of all sources, including those that a stronger source overrides. */
     Stream<Map.Entry<String, String>> entries() {
         return sources.stream().flatMap(source -> source.values.entrySet().stream());
     }
@@ -167,7 +167,7 @@ record Answer(
         return SpringKeys.merged(sources.stream().map(Source::values).toList());
     }
 
-    /** Those that are named after that one of its other names; for {@code application}, those that are named as shared files are. */
+    /** The sources whose files belong to one of the {@link #otherNames}; for {@code application}, the shared files. */
     List<Source> sourcesNamedAfter(String name) {
         return sources.stream()
                 .filter(source -> !name.equals(application) && nameOf(source).equals(Optional.of(name)))

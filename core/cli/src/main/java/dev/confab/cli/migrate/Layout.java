@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The namespaces of a move, on which it agrees with its check. An application's layers are its secrets, its own namespace, the
+ * The namespaces that a move writes and its check reads. An application's layers are its secrets, its own namespace, the
  * {@linkplain #added added} ones, and the prefix with its parents. Immutable.
  *
  * @param prefix the namespace that all applications read
@@ -37,7 +37,7 @@ record Layout(String prefix, boolean hasSharedLayers) {
         return hasSharedLayers && namespace.startsWith(sharedRoot() + "/");
     }
 
-    /** The application's other names that get a layer, the strongest first. That of the name {@code secrets} would reach everybody. */
+    /** The application's other names that get a layer, the strongest first. The name {@code secrets} gets none, since all applications read that layer. */
     List<String> namesWithLayers(Answer answer) {
         return answer.otherNames().stream()
                 .filter(name -> hasSharedLayers

@@ -212,7 +212,7 @@ public final class MigrateCommand extends ProgramCommand {
         return OldValues.of(answers, name -> Optional.empty());
     }
 
-    /** A list of layers cannot have a name with a comma. Without one, scripts may rely on the namespace {@code PATH/a,b}. */
+    /** A list of layers cannot have a name with a comma. Without shared layers, scripts may rely on the namespace {@code PATH/a,b}. */
     private Answer withOneName(Answer answer) {
         List<String> names = Answer.split(answer.application());
         if (names.size() < 2) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 record OldValues(List<Answer> answers, List<Source> shared, Map<String, List<Source>> sharedByName) {
 
-    /** @param server its answer for one name alone; without that, the names of the sources decide */
+    /** @param server asks the old server for a single name; if it gives no answer, sources are matched by their names */
     static OldValues of(List<Answer> answers, Function<String, Optional<Answer>> server) {
         requireUsable(answers);
         List<Source> shared = sourcesOf(ConfigServer.SHARED_APPLICATION, answers, server);
@@ -49,7 +49,7 @@ record OldValues(List<Answer> answers, List<Source> shared, Map<String, List<Sou
         return suppliers.keySet();
     }
 
-    /** What an other name supplies. That leaves out the keys for which a shared source, such as that of a profile, is stronger. */
+    /** The values of one of the {@linkplain Answer#otherNames other names}, without the keys that a shared source overrides. */
     Map<String, String> valuesOf(String name) {
         List<Source> sources = readers(name, answers).get(0).sources().stream()
                 .filter(sharedWith(List.of(name))::contains)

@@ -35,7 +35,7 @@ final class SealedBelow {
         return HigherLayers.hiders(reversed, state, namespace, stored);
     }
 
-    /** A key overrides what would hide it if the two layers changed places. */
+    /** Moves the lower sealed layers above the namespace, so that the search for hidden keys finds the overridden ones. */
     private static Layers sealedOver(String namespace, List<String> layers, State state) {
         List<String> names = new ArrayList<>(layers.subList(layers.indexOf(namespace), layers.size()));
         names.removeIf(name -> !state.seals().covers(name));

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the descriptions of keys from a schema, and computes the changes of rules that set them. These never change which values are
- * valid. That takes care, since a key that gets a rule of its own is no longer covered by those in other spellings. Not thread-safe.
+ * valid. A new rule could, since it exempts its key from the rules in other spellings, so it is then refused. Not thread-safe.
  */
 public final class Descriptions {
 
@@ -18,7 +18,7 @@ public final class Descriptions {
     public static final String TYPE_MARK = "import --keep-types";
 
     /**
-     * Stands in a rule that was made only for a description, and restricts nothing. A rule without it and without a type means {@code
+     * Marks a rule that was made only for a description, and restricts nothing. A rule without it and without a type means {@code
      * type=string}, for which an agent quotes a number. Stored in schemas, so it must not change.
      */
     private static final String NO_TYPE_MARK = "min-length=0";

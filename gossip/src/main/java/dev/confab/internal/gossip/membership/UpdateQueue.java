@@ -51,7 +51,7 @@ final class UpdateQueue {
         return items.size() > LOOKS_MAX;
     }
 
-    /** Returns what fits into that many bytes, and counts it as told; what has been told often enough is dropped. */
+    /** Returns what fits into that many bytes, and counts it as told; an update is dropped after {@code toldMax} times its {@link #weight}. */
     List<Update> take(int bytesMax, int toldMax) {
         List<Item> taken = new ArrayList<>();
         int left = bytesMax;
@@ -74,7 +74,7 @@ final class UpdateQueue {
         }
     }
 
-    /** A node that misses a goodbye goes on to accuse the member of having vanished, so a goodbye is told twice as often. */
+    /** A node that misses a leave suspects the member and declares it dead, so a leave is sent twice as often. */
     private static int weight(Update update) {
         return update.member().state() == MemberState.LEFT ? 2 : 1;
     }
