@@ -39,10 +39,11 @@ public final class MissingLayers implements Steppable {
     /** A program that makes layers for each tenant must not fill the log. */
     static final int WARNINGS_MAX = 32;
 
+    static final Duration SYNC_MAX = Duration.ofSeconds(2);
+
     /** The usual top layer for sealed values. It may well stay empty, so its parent is checked in its place. */
     private static final String SECRETS = "/secrets";
 
-    private static final Duration SYNC_MAX = Duration.ofSeconds(2);
     private static final Log LOG = Log.of(MissingLayers.class);
 
     private final NodeContext context;
@@ -117,11 +118,13 @@ public final class MissingLayers implements Steppable {
 
     /**
      * Logs the warnings before an application goes on, since its start may fail on a missing key. Only if there may be one, it blocks for
-     * up to two seconds to ask the leader. Without an answer they come later.
+     * up to two seconds to ask the leader. If none is known, as in an outage, or none answers, they come later.
      */
     public void awaitWarnings() {
         unchecked.removeIf(suspect -> !suspect.isMissingIn(context.replica().state()));
-        if (!unchecked.isEmpty() && context.readiness().isReady() && !isConfirmed()) {
+        boolean canAsk =
+                context.readiness().isReady() && context.route().leader().isPresent();
+        if (!unchecked.isEmpty() && canAsk && !isConfirmed()) {
             writer.sync(SYNC_MAX)
                     .thenRun(() -> hasSynced = true)
                     .exceptionally(failure -> null)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
+import dev.confab.ConfabOptions;
 import dev.confab.LayeredMap;
 import dev.confab.Overrides;
 import dev.confab.internal.options.LayerOptions;
@@ -12,8 +13,10 @@ import dev.confab.testing.LogCapture;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestCluster;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -130,6 +133,27 @@ final class MissingLayersTest {
                     .allSatisfy(node ->
                             assertThat(node.status().problem().orElseThrow()).contains("layer mistyped"));
             assertThat(layers).allMatch(map -> map.get("a").isPresent());
+        }
+    }
+
+    @Test
+    void shouldWarnBeforeAStartGoesOnButNotDelayOneWithoutALeader() {
+        try (TestCluster cluster = TestCluster.of(home, 1).startAll()) {
+            put(cluster.node(0), "prod");
+            UnaryOperator<ConfabOptions.Builder> withCopy = options ->
+                    options.ephemeral().dataDirectory(home.resolve("disk")).liveStartWithin(Duration.ZERO);
+            try (Confab first = cluster.launch("disk", withCopy).awaitReady(PATIENCE)) {
+                start(first, "prod/orders");
+                assertThat(warnings()).hasSize(1);
+            }
+            cluster.stop(0);
+            Confab again = cluster.launch("disk", withCopy).awaitReady(PATIENCE);
+            long beginNanos = System.nanoTime();
+
+            start(again, "prod/orders");
+
+            assertThat(Duration.ofNanos(System.nanoTime() - beginNanos))
+                    .isLessThan(MissingLayers.SYNC_MAX.dividedBy(2));
         }
     }
 
