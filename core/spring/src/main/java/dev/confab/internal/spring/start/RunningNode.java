@@ -37,11 +37,19 @@ public final class RunningNode {
     private final Runnable release;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    private RunningNode(NodeMode mode, Confab confab, ConfabPropertySource properties, Runnable release) {
+    /** A started node, how to wait until it has a configuration, and how to give it up. */
+    private record Lease(Confab confab, Runnable awaitReady, Runnable release) {
+
+        static Lease inMemory(Confab confab, Runnable release) {
+            return new Lease(confab, () -> {}, release);
+        }
+    }
+
+    private RunningNode(NodeMode mode, Lease lease, ConfabPropertySource properties) {
         this.mode = mode;
-        this.confab = confab;
+        this.confab = lease.confab();
         this.properties = properties;
-        this.release = release;
+        this.release = lease.release();
     }
 
     /**
@@ -77,14 +85,14 @@ public final class RunningNode {
             NodeMode mode, Environment environment, LayerOptions layers, @Nullable ApplicationContext parent) {
         Confab inherited = InMemoryNodes.inherited(environment, parent);
         if (inherited != null) {
-            return hold(mode, inherited, layers, environment, () -> {}, () -> {});
+            return hold(mode, Lease.inMemory(inherited, () -> {}), layers, environment);
         }
         LOG.info("the node of this application is in memory and joins no cluster");
         if (NodeMode.isTraining()) {
             TrainingClasses.load();
         }
         Confab confab = mode == NodeMode.EMPTY ? Confab.startInMemory() : InMemoryNodes.start(environment);
-        RunningNode node = hold(mode, confab, layers, environment, () -> {}, confab::close);
+        RunningNode node = hold(mode, Lease.inMemory(confab, confab::close), layers, environment);
         if (!confab.namespaces().isEmpty() && node.properties.getPropertyNames().length == 0) {
             LOG.warn(
                     "{} has no value for {}, only for others such as {}; the path of a file in the directory is its namespace",
@@ -107,33 +115,22 @@ public final class RunningNode {
         SharedNodes.Identity identity =
                 new SharedNodes.Identity(options.text("cluster").orElse("confab"), launcher.node());
         Confab confab = SharedNodes.acquire(identity, launcher.hasFounders(), launcher::start);
-        return hold(
-                NodeMode.REAL,
-                confab,
-                layers,
-                environment,
-                () -> launcher.awaitReady(confab),
-                () -> SharedNodes.release(identity));
+        Lease lease = new Lease(confab, () -> launcher.awaitReady(confab), () -> SharedNodes.release(identity));
+        return hold(NodeMode.REAL, lease, layers, environment);
     }
 
-    private static RunningNode hold(
-            NodeMode mode,
-            Confab confab,
-            LayerOptions options,
-            Environment environment,
-            Runnable awaitReady,
-            Runnable release) {
+    private static RunningNode hold(NodeMode mode, Lease lease, LayerOptions options, Environment environment) {
         ApplicationBeans beans = null;
         try {
-            LayeredMap layers = options.open(confab);
-            beans = new ApplicationBeans(NodeAccess.CONFAB.get().node(confab), layers.namespaces());
+            LayeredMap layers = options.open(lease.confab());
+            beans = new ApplicationBeans(NodeAccess.CONFAB.get().node(lease.confab()), layers.namespaces());
             boolean isExact = Binder.get(environment)
                     .bind(ValueSyntax.EXACT_VALUES, Boolean.class)
                     .orElse(false);
-            awaitReady.run();
-            return new RunningNode(mode, confab, new ConfabPropertySource(layers, beans, isExact), release);
+            lease.awaitReady().run();
+            return new RunningNode(mode, lease, new ConfabPropertySource(layers, beans, isExact));
         } catch (RuntimeException e) {
-            release.run();
+            lease.release().run();
             if (beans != null) {
                 beans.close();
             }
