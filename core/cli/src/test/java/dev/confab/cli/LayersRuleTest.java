@@ -10,6 +10,7 @@ import dev.confab.LayeredMap;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.cli.ShopCluster.Nodes;
 import dev.confab.fixtures.FreePorts;
+import dev.confab.fixtures.SeededTest;
 import dev.confab.internal.api.message.BrowseMessages.EntryPage;
 import dev.confab.internal.api.message.BrowseMessages.LayerListView;
 import dev.confab.internal.api.message.BrowseMessages.LayerListsView;
@@ -45,8 +46,6 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class LayersRuleTest {
 
-    private static final long SEED = Long.getLong("confab.layers.seed", 91);
-    private static final int ROUNDS = 12;
     private static final List<String> KEYS =
             List.of("a", "b", "max-size", "maxSize", "hosts", "hosts[0]", "hosts[1]", "to[0].port", "to[1].Port");
     private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -76,32 +75,25 @@ final class LayersRuleTest {
         cluster.close();
     }
 
-    @Test
-    void shouldShowWhatEachApplicationHasOrSayWhatItAssumes() throws Exception {
-        int disagreements = 0;
-        for (int round = 0; round < ROUNDS; round++) {
-            Random random = new Random(SEED * ROUNDS + round);
-            String namespace = "r" + round + (random.nextBoolean() ? "/orders" : "/shop/orders");
-            List<String> shared = Stream.of("R/kafka", "R/shared/db", "defaults/R", "vault/R", "vault/R/db")
-                    .map(name -> name.replace("R", namespace.split("/", -1)[0]))
-                    .toList();
-            Stream.concat(LayerList.usual(namespace).stream(), shared.stream()).forEach(layer -> fill(layer, random));
-            List<String> first = randomList(namespace, shared, random);
-            List<String> second = random.nextBoolean() ? first : randomList(namespace, shared, random);
-            String context = "seed " + SEED + ", " + first + " and " + second;
+    @SeededTest(6)
+    void shouldShowWhatApplicationsWithTheSameLayersHave(long seed) throws Exception {
+        Random random = new Random(seed);
+        String namespace = fillLayers("same" + seed, random);
+        List<String> layers = randomList(namespace, random);
 
-            assertThat(explain(namespace).layersFrom()).as(context).isEqualTo("assumed");
-            Explained stopped = explain(namespace, "--layers", String.join(",", first));
-            Map<String, LayeredMap> running = Map.of("orders", read(orders, first), "batch", read(batch, second));
+        check(layers, layers);
+    }
 
-            assertThat(valuesOf(stopped))
-                    .as(context)
-                    .isEqualTo(running.get("orders").toMap());
-            checkExplain(namespace, running, context);
-            checkRoutes(namespace, running, context);
-            disagreements += first.equals(second) ? 0 : 1;
-        }
-        assertThat(disagreements).isStrictlyBetween(0, ROUNDS);
+    @SeededTest(6)
+    void shouldSayWhatItAssumesIfApplicationsHaveDifferentLayers(long seed) throws Exception {
+        Random random = new Random(seed);
+        String namespace = fillLayers("different" + seed, random);
+        List<List<String>> lists = Stream.generate(() -> randomList(namespace, random))
+                .distinct()
+                .limit(2)
+                .toList();
+
+        check(lists.get(0), lists.get(1));
     }
 
     @Test
@@ -122,6 +114,21 @@ final class LayersRuleTest {
                         "warning: for orders, add --layers named/app,named/shared,named,global\n",
                         "warning: for batch, add --layers named/app,named,global\n");
         assertThat(map.toMap()).isNotEqualTo(other.toMap());
+    }
+
+    private static void check(List<String> first, List<String> second) throws Exception {
+        String namespace = first.get(0);
+        String context = first + " and " + second;
+        assertThat(explain(namespace).layersFrom()).as(context).isEqualTo("assumed");
+        Explained stopped = explain(namespace, "--layers", String.join(",", first));
+
+        Map<String, LayeredMap> running = Map.of("orders", read(orders, first), "batch", read(batch, second));
+
+        assertThat(valuesOf(stopped))
+                .as(context)
+                .isEqualTo(running.get("orders").toMap());
+        checkExplain(namespace, running, context);
+        checkRoutes(namespace, running, context);
     }
 
     private static void checkExplain(String namespace, Map<String, LayeredMap> running, String context) {
@@ -175,9 +182,22 @@ final class LayersRuleTest {
         return own.get(0).layers();
     }
 
-    private static List<String> randomList(String namespace, List<String> shared, Random random) {
+    /** Returns a namespace below that root, after giving random keys to all layers that it may have. */
+    private static String fillLayers(String root, Random random) {
+        String namespace = root + (random.nextInt(3) == 0 ? "/orders" : "/shop/orders");
+        Stream.concat(LayerList.usual(namespace).stream(), shared(namespace)).forEach(layer -> fill(layer, random));
+        return namespace;
+    }
+
+    private static Stream<String> shared(String namespace) {
+        String root = namespace.substring(0, namespace.indexOf('/'));
+        return Stream.of("R/kafka", "R/shared/db", "defaults/R", "vault/R", "vault/R/db")
+                .map(name -> name.replace("R", root));
+    }
+
+    private static List<String> randomList(String namespace, Random random) {
         List<String> layers = new ArrayList<>(LayerList.usual(namespace));
-        shared.stream()
+        shared(namespace)
                 .filter(layer -> random.nextInt(5) < 2)
                 .forEach(layer -> layers.add(random.nextInt(1, layers.size() + 1), layer));
         return layers;
