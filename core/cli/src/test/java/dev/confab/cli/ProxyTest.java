@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -113,6 +114,22 @@ final class ProxyTest {
 
         assertThat(listed).containsOnlyOnce("pages:a").contains("pages:c");
         assertThat(laterPages).hasPositiveValue();
+    }
+
+    @Test
+    void shouldSayThatAnOlderNodeTakesNoAddedLayersAlsoIfOneIsLeftOut() {
+        String explain = "explain app --layers app,kafka,global";
+        assertThat(user.run(explain + " --without typo").err()).contains("without must be one of the lower layers");
+        proxy.createContext("/confab/v1/origins", exchange -> {
+            String problem = "{\"type\":\"urn:confab:problem:bad-request\",\"detail\":\"unknown parameter\"}";
+            exchange.getResponseHeaders().set("Content-Type", Problem.CONTENT_TYPE);
+            exchange.sendResponseHeaders(400, 0);
+            exchange.getResponseBody().write(problem.getBytes(UTF_8));
+            exchange.close();
+        });
+
+        assertThat(user.run(explain).err()).contains("added layers need a node of release 0.8.0");
+        assertThat(user.run(explain + " --without global").err()).contains("added layers need a node of release 0.8.0");
     }
 
     private void forward(HttpExchange exchange) throws IOException {

@@ -78,12 +78,12 @@ public final class ExplainCommand extends ClusterCommand {
                 .with(RolloutNotices.of(cluster, origins.layers()));
     }
 
-    /** The list is valid, so a node refuses it only if it does not know the parameter. */
+    /** A node refuses a valid request only if it does not know the parameter. */
     private OriginsView origins(ClusterClient cluster, LayerChoice choice) {
         try {
             return cluster.send(request("origins", choice), OriginsView.class);
         } catch (Problem e) {
-            if (e.type() == Problem.Type.BAD_REQUEST && !choice.parameters().isEmpty() && leftOut.isEmpty()) {
+            if (e.type() == Problem.Type.BAD_REQUEST && !choice.parameters().isEmpty() && choice.canLeaveOut(leftOut)) {
                 throw new RefusedException(
                         "added layers need a node of release 0.8.0 or later; use the URL of one, or --seeds");
             }

@@ -75,6 +75,11 @@ record LayerChoice(List<String> layers, Source source, String reason, Optional<L
         return LayerList.added(layers).isEmpty() ? List.of() : layers;
     }
 
+    /** Whether those are lower layers of these, each named once. */
+    boolean canLeaveOut(List<String> names) {
+        return layers.stream().skip(1).filter(names::contains).count() == names.size();
+    }
+
     /** Names the layers that were read, which may be fewer than these, and their source. */
     Report addTo(Report report, List<String> read) {
         Map<String, Object> json = Json.object(
