@@ -92,6 +92,34 @@ final class ImportCommentsTest {
     }
 
     @Test
+    void shouldKeepApartKeysThatDifferOnlyInCapitals() {
+        run("twins", "PL: Poland # Country\npl: Polish", KEEP);
+        run("twins", "PL: Poland # Country\npl: Polish # Language", KEEP);
+
+        assertThat(rules("twins"))
+                .containsExactly("PL: min-length=0 description=Country", "pl: min-length=0 description=Language");
+    }
+
+    @Test
+    void shouldNotGiveADescribedKeyTheTypeOfAnotherKey() {
+        String file = "MW: high # Level\nmW: 1.0";
+        run("units", file, KEEP);
+
+        assertThat(run("units", file, "--keep-types").exitCode()).isZero();
+        assertThat(rules("units"))
+                .containsExactly(
+                        "MW: min-length=0 description=Level", "mW: type=decimal description=\"import --keep-types\"");
+    }
+
+    @Test
+    void shouldAddATypeToADescription() {
+        run("later", "ratio: 1.0 # Ratio", KEEP);
+
+        assertThat(run("later", "ratio: 1.0", "--keep-types").err()).doesNotContain("depends on the reader");
+        assertThat(rules("later")).containsExactly("ratio: type=decimal min-length=0 description=Ratio");
+    }
+
+    @Test
     void shouldReplaceADescriptionOnlyWithAComment() {
         run("edited", "a: x # A\nb: x # B\nc: x # C", KEEP);
         set("edited", "a", "description=Mine");

@@ -122,7 +122,13 @@ final class TypeRules {
     }
 
     private Stream<KeyRule> rulesOfUsers(String key) {
-        return schemas.own().rulesFor(key, Spellings.ALL).stream().filter(rule -> !isMarked(rule));
+        return schemas.own().rulesFor(key, Spellings.ALL).stream()
+                .filter(rule -> !isMarked(rule) && !describesOtherKey(rule, key));
+    }
+
+    /** The description of {@code PL} also covers {@code pl}, but must not get its type. */
+    private boolean describesOtherKey(KeyRule rule, String key) {
+        return Descriptions.onlyDescribes(rule) && !rule.isAbout(key) && keys.contains(rule.target());
     }
 
     private Stream<String> coveredKeys(KeyRule rule) {

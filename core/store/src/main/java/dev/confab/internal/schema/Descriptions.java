@@ -68,7 +68,7 @@ public final class Descriptions {
     }
 
     /**
-     * Sets the description of a key, or removes it if the text is blank. That of a pattern stays. If the key's rule is in another
+     * Sets the description of a key, or removes it if the text is blank. That of a pattern stays. If a rule restricts the key in another
      * spelling, the description goes there. Call it once for each key.
      *
      * @return empty unless it was refused, which changes nothing
@@ -90,7 +90,9 @@ public final class Descriptions {
             named.stream().filter(rule -> shown(rule).isPresent()).forEach(this::removeFrom);
             return Optional.empty();
         }
-        return named.size() == 1 ? setIn(named.get(0), description) : add(key, description);
+        // What only describes another spelling may be about another key, as PL is beside pl.
+        boolean hasRule = named.size() == 1 && (named.get(0).isAbout(key) || !onlyDescribes(named.get(0)));
+        return hasRule ? setIn(named.get(0), description) : add(key, description);
     }
 
     /** The new texts of rules by their targets; null removes a rule. */
@@ -106,9 +108,7 @@ public final class Descriptions {
     }
 
     private Optional<Refusal> setIn(KeyRule rule, String description) {
-        return rule.description().equals(Optional.of(TYPE_MARK))
-                ? Optional.of(Refusal.TYPE_MARK)
-                : put(rule.target(), constraints(rule), description);
+        return hasTypeMark(rule) ? Optional.of(Refusal.TYPE_MARK) : put(rule.target(), constraints(rule), description);
     }
 
     private Optional<Refusal> add(String key, String description) {
@@ -149,6 +149,10 @@ public final class Descriptions {
 
     private static boolean isOtherSpelling(String name, String key) {
         return !name.equals(key) && Spellings.folded(name).equals(Spellings.folded(key));
+    }
+
+    private static boolean hasTypeMark(KeyRule rule) {
+        return rule.description().equals(Optional.of(TYPE_MARK));
     }
 
     private static boolean isListRule(String target) {
