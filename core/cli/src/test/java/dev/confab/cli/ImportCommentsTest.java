@@ -120,6 +120,24 @@ final class ImportCommentsTest {
     }
 
     @Test
+    void shouldRefuseADescriptionThatWouldAbortARollout() {
+        run("canary", "a: x");
+        set("canary", "a", "regex=[a-z]");
+        String id = shop.run("rollout", "start", "canary", "a=z", "--steps", "1", "--paused")
+                .out()
+                .strip();
+
+        Ended dryRun = run("canary", "a: x # A", KEEP, "--dry-run");
+        Ended described = run("canary", "a: x # A", KEEP);
+
+        assertThat(List.of(dryRun, described))
+                .allMatch(ended -> ended.exitCode() == ExitCode.REFUSED)
+                .allMatch(ended -> ended.err().contains("description would abort rollout " + id));
+        assertThat(rules("canary").toString()).doesNotContain("description");
+        assertThat(run("canary", "a: w # A", KEEP).toString()).contains("this aborted rollout " + id);
+    }
+
+    @Test
     void shouldReplaceADescriptionOnlyWithAComment() {
         run("edited", "a: x # A\nb: x # B\nc: x # C", KEEP);
         set("edited", "a", "description=Mine");

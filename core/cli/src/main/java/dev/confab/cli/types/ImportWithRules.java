@@ -3,6 +3,7 @@ package dev.confab.cli.types;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.client.ClusterClient.Outgoing;
+import dev.confab.cli.rollout.RolloutNotices;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.NodeMessages.HeadView;
 import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
@@ -10,6 +11,7 @@ import dev.confab.internal.api.message.WriteMessages.PatchBody;
 import dev.confab.internal.format.TypedValue;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.write.ClientSealing;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,7 @@ public final class ImportWithRules {
     private final Map<String, String> stored;
     private final Set<String> replacedKeys;
     private final LayerSchemas before;
+    private final LayerSchemas typed;
     private final Optional<CommentRules> comments;
     private final LayerSchemas after;
 
@@ -57,7 +60,7 @@ public final class ImportWithRules {
         this.stored = cluster.values(namespace);
         this.replacedKeys = isReplacing ? stored.keySet() : KeyGroups.replaced(values.keySet(), stored.keySet());
         this.before = LayerSchemas.read(cluster, namespace);
-        LayerSchemas typed = kept.contains(Kept.TYPES) ? TypeRules.choose(before, types, keysAfter()) : before;
+        this.typed = kept.contains(Kept.TYPES) ? TypeRules.choose(before, types, keysAfter()) : before;
         this.comments = kept.contains(Kept.COMMENTS)
                 ? Optional.of(new CommentRules(typed, file, this::changesStoredValue))
                 : Optional.empty();
@@ -90,11 +93,11 @@ public final class ImportWithRules {
         return comments;
     }
 
-    /** Returns the texts to send. Plaintext that the node cannot see is checked against the new rules. */
+    /** Returns the texts to send, and a refusal that the node would not make. Plaintext that it cannot see is checked against the new rules. */
     public Outgoing outgoing() {
         Outgoing outgoing = cluster.sealIfNeeded(namespace, values, isReplacing);
         if (!after.isSealed() || cluster.member().isPresent()) {
-            return outgoing;
+            return new Outgoing(outgoing.values(), outgoing.refusal().or(() -> abortByDescription(outgoing.values())));
         }
         ClientSealing sealing = new ClientSealing(
                 namespace,
@@ -105,20 +108,45 @@ public final class ImportWithRules {
                 outgoing.values(), sealing.refusal(values, isReplacing).map(Problem::of));
     }
 
+    /** Any change of a rule with a regular expression or a JSON Schema aborts a rollout of its key, which nobody expects of a comment. */
+    private Optional<Problem> abortByDescription(Map<String, String> texts) {
+        if (after.ownTexts().equals(typed.ownTexts())) {
+            return Optional.empty();
+        }
+        List<String> ids = new ArrayList<>(abortedBy(request(texts, after)));
+        if (!ids.isEmpty()) {
+            ids.removeAll(abortedBy(request(texts, typed)));
+        }
+        return ids.stream()
+                .findFirst()
+                .map(id -> new Problem(
+                        Problem.Type.REFUSED,
+                        "a changed description would abort rollout " + id
+                                + "; try again when that has ended, or leave out --keep-comments"));
+    }
+
+    private List<String> abortedBy(ApiRequest write) {
+        return RolloutNotices.ofDryRun(cluster.dryRun(write)).abortedIds();
+    }
+
     public ApiRequest request(Map<String, String> texts) {
+        return request(texts, after);
+    }
+
+    private ApiRequest request(Map<String, String> texts, LayerSchemas schemas) {
         Map<String, @Nullable String> changes = new TreeMap<>();
         replacedKeys.forEach(key -> changes.put(key, null));
         changes.putAll(texts);
         Optional<List<String>> order = head.keepsOrder() ? Optional.of(List.copyOf(values.keySet())) : Optional.empty();
-        NamespacePatch patch = new NamespacePatch(Optional.of(changes), Optional.of(ruleChanges()), order);
+        NamespacePatch patch = new NamespacePatch(Optional.of(changes), Optional.of(ruleChanges(schemas)), order);
         return ApiRequest.of("PATCH", "namespaces")
                 .withBody(new PatchBody(Map.of(namespace, patch)))
                 .ifUnchangedSince(head.position());
     }
 
     /** Only those that differ: without any, the write needs no {@code SCHEMA} permission. */
-    private Map<String, @Nullable String> ruleChanges() {
-        Map<String, @Nullable String> changes = new TreeMap<>(after.ownTexts());
+    private Map<String, @Nullable String> ruleChanges(LayerSchemas schemas) {
+        Map<String, @Nullable String> changes = new TreeMap<>(schemas.ownTexts());
         before.ownTexts().forEach((target, text) -> {
             if (!changes.remove(target, text)) {
                 changes.putIfAbsent(target, null);
