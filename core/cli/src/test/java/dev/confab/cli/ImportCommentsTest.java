@@ -92,6 +92,24 @@ final class ImportCommentsTest {
     }
 
     @Test
+    void shouldWarnOnceOfALaterRuleThatMissesADescribedKey() {
+        run("missed", "readTimeout: 1s # Wait\nmaxSize: 1 # Size\nidle-timeout: 1s # Idle", KEEP);
+        String rules = "*-timeout: type=duration\nmax-size: type=integer";
+
+        Ended dryRun = shop.pipe(rules, "schema", "set", "missed", "-", "--dry-run");
+        Ended first = shop.pipe(rules, "schema", "set", "missed", "-", "--yes");
+        Ended later = shop.pipe("other: type=integer", "schema", "set", "missed", "-");
+
+        assertThat(List.of(dryRun.err(), first.err()))
+                .allMatch(err -> err.contains("cover maxSize, readTimeout in missed"));
+        assertThat(later.err()).isEmpty();
+        assertThat(run("missed", "readTimeout: x").exitCode()).isZero();
+        run("missed", "readTimeout: 1s");
+        shop.run("schema", "remove", "missed", "readTimeout");
+        assertThat(run("missed", "readTimeout: x").exitCode()).isEqualTo(ExitCode.REFUSED);
+    }
+
+    @Test
     void shouldKeepApartKeysThatDifferOnlyInCapitals() {
         run("twins", "PL: Poland # Country\npl: Polish", KEEP);
         run("twins", "PL: Poland # Country\npl: Polish # Language", KEEP);

@@ -67,6 +67,18 @@ public final class Descriptions {
         return shown(rule).isPresent() && constraints(rule).equals(NO_TYPE_MARK) && !isListRule(rule.target());
     }
 
+    /** Returns the keys that a rule would cover in another spelling, if they had no rule for their description. */
+    public static List<String> exemptedKeys(Schema schema) {
+        Schema ofUsers = Schema.of(schema.rules().stream()
+                .filter(rule -> !(rule instanceof KeyRule ofKeys && (onlyDescribes(ofKeys) || hasTypeMark(ofKeys))))
+                .toList());
+        return schema.rules().stream()
+                .filter(rule -> rule instanceof KeyRule ofKey && !ofKey.isPattern() && onlyDescribes(ofKey))
+                .map(Rule::target)
+                .filter(key -> isRuledInOtherSpelling(ofUsers, key))
+                .toList();
+    }
+
     /**
      * Sets the description of a key, or removes it if the text is blank. That of a pattern stays. If a rule restricts the key in another
      * spelling, the description goes there. Call it once for each key.
