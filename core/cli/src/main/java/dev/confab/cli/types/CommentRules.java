@@ -2,8 +2,9 @@ package dev.confab.cli.types;
 
 import dev.confab.cli.agent.ValueTypes;
 import dev.confab.internal.format.FileComments;
+import dev.confab.internal.schema.DescriptionEdit;
+import dev.confab.internal.schema.DescriptionEdit.Refusal;
 import dev.confab.internal.schema.Descriptions;
-import dev.confab.internal.schema.Descriptions.Refusal;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.text.DiffPasswords;
 import dev.confab.internal.text.NameList;
@@ -51,7 +52,7 @@ public final class CommentRules {
         List<String> secret = new ArrayList<>();
         skipped.put(Cause.SECRET, secret);
         LayerSchemas cleared = edited(before, withoutOutdatedItems(before.own(), isChanged));
-        Descriptions edit = new Descriptions(cleared.own());
+        DescriptionEdit edit = new DescriptionEdit(cleared.own());
         comments.byKey().forEach((key, comment) -> {
             if (looksSecret(key, comment)) {
                 secret.add(key);
@@ -71,8 +72,8 @@ public final class CommentRules {
     }
 
     /** When items move, a description would stay at its index and describe another item. */
-    private static Descriptions withoutOutdatedItems(Schema schema, Predicate<String> isChanged) {
-        Descriptions edit = new Descriptions(schema);
+    private static DescriptionEdit withoutOutdatedItems(Schema schema, Predicate<String> isChanged) {
+        DescriptionEdit edit = new DescriptionEdit(schema);
         schema.rules().stream()
                 .filter(rule -> FileComments.isInList(rule.target()) && isChanged.test(rule.target()))
                 .filter(rule -> rule instanceof KeyRule ofKey && Descriptions.onlyDescribes(ofKey))
@@ -80,7 +81,7 @@ public final class CommentRules {
         return edit;
     }
 
-    private static LayerSchemas edited(LayerSchemas schemas, Descriptions edit) {
+    private static LayerSchemas edited(LayerSchemas schemas, DescriptionEdit edit) {
         SortedMap<String, String> texts = new TreeMap<>(schemas.ownTexts());
         edit.changes().forEach((target, text) -> texts.compute(target, (same, old) -> text));
         return schemas.withOwnRules(Schema.read(texts).rules().stream());

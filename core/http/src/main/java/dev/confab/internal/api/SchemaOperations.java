@@ -8,6 +8,7 @@ import dev.confab.internal.api.message.BrowseMessages.DescriptionBody;
 import dev.confab.internal.api.message.ValueMessages.SchemaView;
 import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.api.message.WriteMessages.RulesBody;
+import dev.confab.internal.schema.DescriptionEdit;
 import dev.confab.internal.schema.Descriptions;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.state.NameRules;
@@ -78,7 +79,7 @@ final class SchemaOperations {
     }
 
     private static Map<String, @Nullable String> described(Schema schema, String key, String text) {
-        Descriptions edit = new Descriptions(schema);
+        DescriptionEdit edit = new DescriptionEdit(schema);
         edit.set(key, text).ifPresent(refusal -> {
             throw notDescribed(refusal.reason());
         });

@@ -3,7 +3,7 @@ package dev.confab.internal.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
-import dev.confab.internal.schema.Descriptions.Refusal;
+import dev.confab.internal.schema.DescriptionEdit.Refusal;
 import dev.confab.schema.Rule;
 import dev.confab.schema.Violations;
 import java.util.List;
@@ -33,7 +33,7 @@ final class DescriptionsTest {
 
     @Test
     void shouldKeepTheRestOfARuleAlsoInAnotherSpelling() {
-        Descriptions edit = new Descriptions(schema(Map.of(
+        DescriptionEdit edit = new DescriptionEdit(schema(Map.of(
                 "max-size",
                 "type=integer description=old",
                 "port",
@@ -64,12 +64,12 @@ final class DescriptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"a.*", "hosts[..]", "rule:a", "json:a"})
     void shouldRefuseAKeyThatARuleCannotName(String key) {
-        assertThat(new Descriptions(Schema.NONE).set(key, "text")).contains(Refusal.NO_TARGET);
+        assertThat(new DescriptionEdit(Schema.NONE).set(key, "text")).contains(Refusal.NO_TARGET);
     }
 
     @Test
     void shouldNeitherOverwriteNorForgeTheMarkOfAnImport() {
-        Descriptions edit = new Descriptions(schema(Map.of("ratio", MARKED, "port", "type=integer")));
+        DescriptionEdit edit = new DescriptionEdit(schema(Map.of("ratio", MARKED, "port", "type=integer")));
 
         assertThat(edit.set("ratio", "text")).contains(Refusal.TYPE_MARK);
         assertThat(edit.set("ratio", "")).isEmpty();
@@ -79,7 +79,7 @@ final class DescriptionsTest {
 
     @Test
     void shouldStopAtTheLimitsOfASchema() {
-        Descriptions edit = new Descriptions(schema(Map.of("old", "required")));
+        DescriptionEdit edit = new DescriptionEdit(schema(Map.of("old", "required")));
         String longest = "x".repeat(Rule.CHARS_MAX - "min-length=0 description=".length());
 
         assertThat(edit.set("long", longest + "x")).contains(Refusal.TOO_LONG);
@@ -96,7 +96,7 @@ final class DescriptionsTest {
             Random random = new Random(seed);
             SortedMap<String, String> rules = randomRules(random);
             Schema before = Schema.read(rules);
-            Descriptions edit = new Descriptions(before);
+            DescriptionEdit edit = new DescriptionEdit(before);
             String key = pick(random, KEYS);
             String text = pick(random, List.of("", "new"));
 
