@@ -5,6 +5,7 @@ import dev.confab.cli.ProgramCommand;
 import dev.confab.cli.Report;
 import dev.confab.cli.sealing.KeyFiles;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.ShellLine;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -222,8 +223,8 @@ public final class MigrateCommand extends ProgramCommand {
         Answer taken = hasSharedLayers ? answer.as(last) : answer;
         program()
                 .warn("the answer for " + answer.application() + " has several names, and is taken as the application "
-                        + taken.application() + "; choose its name as in --config-name " + last + "="
-                        + String.join(",", names));
+                        + taken.application() + "; choose its name as in "
+                        + ShellLine.of("--config-name", last + "=" + String.join(",", names)));
         return taken;
     }
 
