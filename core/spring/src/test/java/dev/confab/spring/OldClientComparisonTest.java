@@ -81,12 +81,12 @@ final class OldClientComparisonTest {
     }
 
     @Test
-    void shouldNotWarnOfEqualValuesNorOfThoseThatAnArgumentSets() throws IOException {
-        write("values/orders.properties", MOVED.replace("maxSize", "max-size").replace("test-db", "other"));
+    void shouldNotNameEqualValuesNorOfThoseThatAnArgumentSets() throws IOException {
+        write("values/orders.properties", MOVED.replace("maxSize", "max-size").replace("test-db", "other") + "added=1");
 
         run(Beans.class, "--db.host=mine").close();
 
-        assertThat(warnings()).isEmpty();
+        assertThat(warnings()).singleElement().asString().contains("give: added. If");
     }
 
     @Test
