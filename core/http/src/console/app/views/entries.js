@@ -35,6 +35,12 @@ import { ListEditor, beginListEdit } from './list.js';
 import { OrderedKeys } from './ordered.js';
 import { Uptake } from './uptake.js';
 
+const SHORT_KEY_CHARS = 20;
+
+/** Short keys without descriptions leave the room to their values. @param {Api['Entries']} page */
+const needsWideKeys = ({ entries, descriptions = [] }) =>
+    descriptions.length > 0 || entries.some(({ key }) => key.length > SHORT_KEY_CHARS);
+
 /** @param {{at: Record<string, string>, hasChildren: boolean}} props */
 export function Entries({ at, hasChildren }) {
     const { ns } = at;
@@ -174,7 +180,7 @@ export function Entries({ at, hasChildren }) {
                 ? h(OrderedKeys, { at, layer: layering.layer, unreadableLayers: data.unreadableLayers })
                 : h(
                       'div',
-                      { class: 'entries' },
+                      { class: needsWideKeys(data) ? 'entries wide-keys' : 'entries' },
                       table(
                           ['Key', 'Value', 'Layer', 'Changed', 'Read by', 'Actions'],
                           rowsOf(data.entries, data.lists).map((each) => cells(data, each)),
