@@ -85,22 +85,22 @@ public final class Author {
 
     /** As {@link Confab#transaction}, for this author. */
     public Transaction transaction() {
-        return new Transaction(context);
+        return new Transaction(context.onNode());
     }
 
     /** As {@link Confab#rollback}, for this author. */
     public Rollback rollback() {
-        return new Rollback(context);
+        return new Rollback(context.onNode());
     }
 
     /** As {@link Confab#rollout()}, for this author. */
     public Rollout rollout() {
-        return new Rollout(context);
+        return new Rollout(context.onNode());
     }
 
     /** As {@link Confab#rollout(String)}, for this author. */
     public RolloutControl rollout(String id) {
-        return new RolloutControl(context, id);
+        return new RolloutControl(context.onNode(), id);
     }
 
     /** As {@link Confab#schema}, for this author. */
@@ -115,12 +115,12 @@ public final class Author {
 
     /** As {@link Confab#access}, for this author. */
     public Access access() {
-        return new Access(context);
+        return new Access(context.onNode());
     }
 
     /** As {@link Confab#sealing}, for this author. */
     public Sealing sealing(String prefix) {
-        return new Sealing(context, prefix);
+        return new Sealing(context.onNode(), prefix);
     }
 
     /** As {@link Confab#promote}, for this author. */

@@ -6,6 +6,8 @@ import dev.confab.history.AuditPage;
 import dev.confab.history.Comparison;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastStore;
+import dev.confab.internal.client.Client;
+import dev.confab.internal.client.ClientSettings;
 import dev.confab.internal.concurrent.CallbackQueue;
 import dev.confab.internal.frontend.FrontEnds;
 import dev.confab.internal.frontend.StartCheck;
@@ -15,6 +17,7 @@ import dev.confab.internal.history.HistoryDecryptor;
 import dev.confab.internal.history.NamespaceContent;
 import dev.confab.internal.history.SealedAudit;
 import dev.confab.internal.local.NodeOptions;
+import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.MetricsAccess;
 import dev.confab.internal.node.NettyVersions;
 import dev.confab.internal.node.Node;
@@ -80,6 +83,9 @@ import org.jspecify.annotations.Nullable;
  * which code blocks, as {@link #status} does before. So what may block for long belongs into an {@code Async} method, or a listener, with
  * an executor of the application.
  *
+ * <p>With {@link ClientOptions} it is a client instead, which reads its layers through a URL. Reads, settings, listeners, freshness, its own
+ * status and metrics work there. All else throws an {@link UnsupportedOperationException} at once.
+ *
  * <p>All threads of a node are daemons: a process whose {@code main} returns ends, with the node open.
  */
 public final class Confab implements AutoCloseable {
@@ -93,17 +99,17 @@ public final class Confab implements AutoCloseable {
         NodeAccess.CONFAB.register(new NodeAccess() {
             @Override
             public Object startForBeans(Object options) {
-                return start((ConfabOptions) options, Node::startForBeans);
+                return start((ConfabOptions) options, Node::startForBeans, true);
             }
 
             @Override
-            public Node node(Object confab) {
-                return ((Confab) confab).node;
+            public Instance instance(Object confab) {
+                return ((Confab) confab).instance;
             }
         });
     }
 
-    private final Node node;
+    private final Instance instance;
     private final Duration writeDeadline;
     private final Author self;
     private final Duration liveWithin;
@@ -114,17 +120,17 @@ public final class Confab implements AutoCloseable {
     private final Closer closer;
     private volatile @Nullable InitialValues initialValues; // only a node in memory has them
 
-    private Confab(ConfabOptions options, Node node, @Nullable FrontEnds frontEnds) {
-        this.node = node;
+    private Confab(ConfabOptions options, Instance instance, @Nullable FrontEnds frontEnds) {
+        this.instance = instance;
         this.writeDeadline = options.writeDeadline();
-        this.self = new Author(WriteContext.of(node, writeDeadline));
+        this.self = new Author(WriteContext.of(instance, writeDeadline));
         this.liveWithin = options.liveWithin();
         this.liveStartWithin = options.liveStartWithin();
-        this.startCheck = new StartCheck(node, liveStartWithin);
+        this.startCheck = new StartCheck(instance, liveStartWithin);
         this.frontEnds = frontEnds;
-        this.closer = new Closer(options.node(), node.threads(), this::closeParts);
+        this.closer = new Closer(options.node(), instance.threads(), this::closeParts);
         if (frontEnds != null) {
-            frontEnds.serve(this, node, startCheck);
+            frontEnds.serve(this, instance.node(), startCheck);
         }
     }
 
@@ -136,14 +142,18 @@ public final class Confab implements AutoCloseable {
      * @throws UncheckedIOException where a port is in use, or the data directory cannot be written and has no copy to read
      */
     public static Confab start(ConfabOptions options) {
-        Confab confab = start(options, Node::start);
+        Confab confab = start(options, Node::start, false);
         if (options.hasShutdownHook()) {
             confab.closer.closeOnShutdown();
         }
         return confab;
     }
 
-    private static Confab start(ConfabOptions options, Function<NodeOptions, Node> startNode) {
+    private static Confab start(ConfabOptions options, Function<NodeOptions, Node> startNode, boolean hasBeans) {
+        ClientSettings client = options.client();
+        if (client != null) {
+            return new Confab(options, Client.start(options.node(), client, hasBeans), null);
+        }
         return NettyVersions.OWN.checkAndRun(() -> open(options, startNode));
     }
 
@@ -181,7 +191,7 @@ public final class Confab implements AutoCloseable {
      * @throws dev.confab.runtime.UntrustedCopyException if such revisions are neither trusted nor discarded, even if it is forced
      */
     public static Recovered recover(ConfabOptions options, Recovery recovery, UntrustedCopies untrusted) {
-        return Recoverer.recover(options.node(), recovery.survey(), recovery.isForced(), untrusted);
+        return Recoverer.recover(options.ofMember(), recovery.survey(), recovery.isForced(), untrusted);
     }
 
     /**
@@ -192,7 +202,7 @@ public final class Confab implements AutoCloseable {
      * @throws dev.confab.model.NoQuorumException if no node with a copy answers
      */
     public static NewestCopy findNewestCopy(ConfabOptions options, UntrustedCopies untrusted) {
-        return Recoverer.findNewestCopy(options.node(), Recovery.look().survey(), untrusted);
+        return Recoverer.findNewestCopy(options.ofMember(), Recovery.look().survey(), untrusted);
     }
 
     /**
@@ -208,7 +218,7 @@ public final class Confab implements AutoCloseable {
      *     begun
      */
     public static Restored restore(ConfabOptions options, Path backup) {
-        return Restorer.restore(options.node(), backup);
+        return Restorer.restore(options.ofMember(), backup);
     }
 
     /**
@@ -216,7 +226,7 @@ public final class Confab implements AutoCloseable {
      * its newest backup.
      */
     public static Restored restore(ConfabOptions options, String backup) {
-        return Restorer.restore(options.node(), backup);
+        return Restorer.restore(options.ofMember(), backup);
     }
 
     /** Starts a cluster of one that listens on loopback and keeps nothing on disk. */
@@ -266,7 +276,7 @@ public final class Confab implements AutoCloseable {
             throw new IllegalStateException("only a node in memory can be reset, and " + this
                     + " is a real one; start it with Confab.startInMemory() or confab.in-memory=true");
         }
-        new NodeReset(this, WriteContext.of(node, IN_MEMORY_WAIT).because("initial values"), initial).run();
+        new NodeReset(this, WriteContext.of(instance, IN_MEMORY_WAIT).because("initial values"), initial).run();
         awaitListeners(IN_MEMORY_WAIT);
     }
 
@@ -287,14 +297,10 @@ public final class Confab implements AutoCloseable {
      * @throws IllegalStateException where it does not within that time; the message says what it waits for
      */
     public Confab awaitReady(Duration atMost) {
-        long beginNanos = node.nanoTime();
-        node.awaitReady(atMost);
-        Duration left = atMost.minusNanos(node.nanoTime() - beginNanos);
-        node.nodeHealth()
-                .awaitLiveStart(
-                        liveStartWithin,
-                        left,
-                        within -> node.write(Writes.author(node), "", new Command.Sync(), within));
+        long beginNanos = instance.nanoTime();
+        instance.awaitReady(atMost);
+        Duration left = atMost.minusNanos(instance.nanoTime() - beginNanos);
+        instance.awaitLiveStart(liveStartWithin, left);
         startCheck.awaited();
         return this;
     }
@@ -312,7 +318,7 @@ public final class Confab implements AutoCloseable {
      * @throws IllegalArgumentException if the names make an invalid namespace, the same namespace twice, or more than 16 layers
      */
     public LayeredMap layered(String... names) {
-        return LayeredMap.of(node, List.of(names));
+        return LayeredMap.of(instance, List.of(names));
     }
 
     /**
@@ -320,7 +326,7 @@ public final class Confab implements AutoCloseable {
      * present is in {@link #status}.
      */
     public Subscription listenToRejections(Consumer<Rejection> listener) {
-        return node.reads().settings().listenToRejections(Objects.requireNonNull(listener, "listener"));
+        return instance.reads().settings().listenToRejections(Objects.requireNonNull(listener, "listener"));
     }
 
     /** Returns the rules that values of that namespace have to keep; none until somebody sets some. */
@@ -350,7 +356,7 @@ public final class Confab implements AutoCloseable {
 
     /** The open rollouts, then the last hundred ended ones, each with the latest change first. Asks nobody. */
     public List<RolloutStatus> rollouts() {
-        return node.rollouts().statuses().latest(Integer.MAX_VALUE);
+        return node().rollouts().statuses().latest(Integer.MAX_VALUE);
     }
 
     /**
@@ -361,7 +367,7 @@ public final class Confab implements AutoCloseable {
      * @throws dev.confab.replica.BoundExceededException if there are a hundred checks already
      */
     public Subscription check(String name, HealthCheck check) {
-        return node.rollouts().check(name, check);
+        return node().rollouts().check(name, check);
     }
 
     /**
@@ -381,7 +387,7 @@ public final class Confab implements AutoCloseable {
             throw new IllegalArgumentException("a share must be > 0 and at most 1, like 0.99, was " + share);
         }
         Writes.requireWait(atMost);
-        return node.calls().answer(() -> node.surveys().awaitApplied(revision, share, atMost));
+        return instance.calls().answer(() -> node().surveys().awaitApplied(revision, share, atMost));
     }
 
     /**
@@ -389,13 +395,13 @@ public final class Confab implements AutoCloseable {
      * values. {@link #awaitApplied} does not wait for them.
      */
     public List<String> vanishedNodes() {
-        return node.cluster().vanished();
+        return node().cluster().vanished();
     }
 
     /** Asks all nodes on which keys of that namespace they have settings or listeners. */
     public CompletableFuture<Usage> usage(String namespace) {
         ConfigView.requireNamespace(namespace);
-        return node.calls().answer(() -> node.surveys().usage(namespace));
+        return instance.calls().answer(() -> node().surveys().usage(namespace));
     }
 
     /**
@@ -403,7 +409,7 @@ public final class Confab implements AutoCloseable {
      * counts as {@linkplain #awaitApplied applied} and has no {@linkplain Status#problem problem}.
      */
     public CompletableFuture<PendingRestarts> pendingRestarts() {
-        return node.calls().answer(() -> node.surveys().pendingRestarts());
+        return instance.calls().answer(() -> node().surveys().pendingRestarts());
     }
 
     /**
@@ -411,7 +417,7 @@ public final class Confab implements AutoCloseable {
      * no leader. Nodes that do not answer delay the result by a few seconds and are named in it.
      */
     public CompletableFuture<ClusterReport> inspect() {
-        return node.calls().answer(() -> node.surveys().inspect());
+        return instance.calls().answer(() -> node().surveys().inspect());
     }
 
     /**
@@ -431,7 +437,8 @@ public final class Confab implements AutoCloseable {
      * @throws IllegalStateException if this node was started without {@link dev.confab.gossip.transport.Tls#voters}
      */
     public Author as(Credential credential) {
-        return new Author(WriteContext.of(node, writeDeadline).as(Objects.requireNonNull(credential, "credential")));
+        return new Author(
+                WriteContext.of(instance, writeDeadline).as(Objects.requireNonNull(credential, "credential")));
     }
 
     /** Returns the cluster's grants, to read them and to change them with this node's certificate. */
@@ -451,7 +458,7 @@ public final class Confab implements AutoCloseable {
     /** The sealed prefixes that this node knows, each with its present key. */
     public SortedMap<String, PublicSealKey> sealedPrefixes() {
         SortedMap<String, PublicSealKey> keys = new TreeMap<>();
-        node.reads()
+        node().reads()
                 .stableState()
                 .seals()
                 .all()
@@ -464,7 +471,7 @@ public final class Confab implements AutoCloseable {
      * sorted by due time. Asks nobody. What is overdue is here until it has happened: without a quorum it does not.
      */
     public List<Pending> pending() {
-        return ScheduleIndex.pending(node.reads().readableState().state());
+        return ScheduleIndex.pending(node().reads().readableState().state());
     }
 
     /**
@@ -483,8 +490,8 @@ public final class Confab implements AutoCloseable {
      * @return a future of the revision; fails with {@link dev.confab.model.NoQuorumException} where no leader answers
      */
     public CompletableFuture<Long> sync() {
-        return node.calls()
-                .answer(() -> node.write(Writes.author(node), "", new Command.Sync(), writeDeadline)
+        return instance.calls()
+                .answer(() -> node().write(instance.name().name(), "", new Command.Sync(), writeDeadline)
                         .thenApply(this::requireReached));
     }
 
@@ -504,22 +511,22 @@ public final class Confab implements AutoCloseable {
      * what is read, this says how much of the cluster's history has come, as a rule nothing.
      */
     public Head head() {
-        return node.reads().position().head();
+        return instance.reads().position().head();
     }
 
     /** Where this node's view comes from and how old it is at most. */
     public Freshness freshness() {
-        if (node.reads().isShowingBundle()) { // asked first: a bundle that is lifted now has a state in its place
+        if (instance.reads().isShowingBundle()) { // asked first: a bundle that is lifted now has a state in its place
             return new Freshness.Bundled();
         }
-        State state = node.reads().position();
+        State state = instance.reads().position();
         if (state.revision() == 0) {
             return new Freshness.Defaults();
         }
-        return node.nodeHealth()
+        return instance.health()
                 .viewAge()
                 .map(age -> age.compareTo(liveWithin) <= 0 ? new Freshness.Live(age) : new Freshness.Delayed(age))
-                .orElseGet(() -> new Freshness.Disk(node.wallTimeSince(state.time())));
+                .orElseGet(() -> new Freshness.Disk(instance.wallTimeSince(state.time())));
     }
 
     /**
@@ -529,7 +536,7 @@ public final class Confab implements AutoCloseable {
      * @return what the view is then
      */
     public Freshness awaitLive(Duration atMost) {
-        node.nodeHealth().awaitViewAge(liveWithin, atMost);
+        instance.health().awaitViewAge(liveWithin, atMost);
         return freshness();
     }
 
@@ -543,7 +550,7 @@ public final class Confab implements AutoCloseable {
      * @throws IllegalStateException if they do not within that time; the message says which
      */
     public Confab awaitListeners(Duration atMost) {
-        node.awaitListeners(Writes.requireDeadline(atMost));
+        instance.awaitListeners(Writes.requireDeadline(atMost));
         return this;
     }
 
@@ -556,12 +563,12 @@ public final class Confab implements AutoCloseable {
      * @throws IllegalStateException if the history is off on this node
      */
     public boolean awaitHistory(Duration atMost) {
-        return node.history().awaitEarlier(atMost);
+        return node().history().awaitEarlier(atMost);
     }
 
     /** How this node stands to its cluster. */
     public Connection connection() {
-        return node.nodeHealth().connection();
+        return instance.health().connection();
     }
 
     /**
@@ -571,7 +578,7 @@ public final class Confab implements AutoCloseable {
      * @throws IllegalStateException where there are a thousand such listeners already
      */
     public Subscription listenToConnection(ConnectionListener listener) {
-        return node.nodeHealth().listenToConnection(Objects.requireNonNull(listener, "listener"));
+        return instance.health().listenToConnection(Objects.requireNonNull(listener, "listener"));
     }
 
     /**
@@ -579,7 +586,7 @@ public final class Confab implements AutoCloseable {
      * #awaitAtLeast(Token, Duration)}.
      */
     public Token token() {
-        return Tokens.of(node.reads().position());
+        return Tokens.of(instance.reads().position());
     }
 
     /**
@@ -595,7 +602,7 @@ public final class Confab implements AutoCloseable {
     public CompletableFuture<Long> awaitAtLeast(Token token, Duration atMost) {
         Objects.requireNonNull(token, "token");
         Writes.requireWait(Objects.requireNonNull(atMost, "atMost"));
-        return node.calls().answer(() -> node.awaitAtLeast(token, atMost));
+        return instance.calls().answer(() -> instance.awaitAtLeast(token, atMost));
     }
 
     /**
@@ -609,19 +616,19 @@ public final class Confab implements AutoCloseable {
 
     /** The names of all namespaces that ever had a key, sorted. */
     public List<String> namespaces() {
-        return node.reads().stableState().namespaceNames().stream()
+        return node().reads().stableState().namespaceNames().stream()
                 .filter(name -> !SystemNamespaces.isReserved(name))
                 .toList();
     }
 
     /** All namespaces as they were at that revision, each read when it is asked for; see {@link ConfigMap#at(long)}. */
     public PastStore at(long revision) {
-        return node.decryptor().open(node.history().at(revision));
+        return node().decryptor().open(node().history().at(revision));
     }
 
     /** All namespaces as they were at that moment, by the time that is written into each commit. */
     public PastStore at(Instant time) {
-        return node.decryptor().open(node.history().at(time));
+        return node().decryptor().open(node().history().at(time));
     }
 
     /**
@@ -633,14 +640,14 @@ public final class Confab implements AutoCloseable {
      * @throws UncheckedIOException where a file cannot be read
      */
     public AuditPage audit(HistoryRange range) {
-        AuditPage stored = node.history().audit(range);
-        return new SealedAudit(node.replica().state()).hide(stored);
+        AuditPage stored = node().history().audit(range);
+        return new SealedAudit(node().replica().state()).hide(stored);
     }
 
     /** What differs between two namespaces as they are now. */
     public Comparison diff(String from, String to) {
-        State state = node.reads().stableState();
-        return node.decryptor()
+        State state = node().reads().stableState();
+        return node().decryptor()
                 .compare(
                         new HistoryDecryptor.Side(from, from, NamespaceContent.of(state, from)),
                         new HistoryDecryptor.Side(to, to, NamespaceContent.of(state, to)));
@@ -658,7 +665,7 @@ public final class Confab implements AutoCloseable {
             throw new IllegalStateException("a node must follow at most " + SOURCES_MAX + " sources, " + this
                     + " does already; let one follow a directory");
         }
-        FileSource source = FileSourceAccess.SOURCE.get().start(options, new SourceTarget(node, writeDeadline));
+        FileSource source = FileSourceAccess.SOURCE.get().start(options, new SourceTarget(node(), writeDeadline));
         sources.add(source);
         return source;
     }
@@ -673,7 +680,7 @@ public final class Confab implements AutoCloseable {
     public void bundle(Path file) {
         requireReady("a bundle");
         try {
-            Bundle.write(file, node.replica().state());
+            Bundle.write(file, node().replica().state());
         } catch (IOException e) {
             throw new UncheckedIOException("file must be writable, was " + file + " (" + e + ")", e);
         }
@@ -690,41 +697,46 @@ public final class Confab implements AutoCloseable {
      */
     public long backup(Path file) {
         requireReady("a backup");
-        try (Backup backup = node.history().isOn()
-                ? node.history().backup()
-                : Backup.of(node.replica().state())) {
+        try (Backup backup = node().history().isOn()
+                ? node().history().backup()
+                : Backup.of(node().replica().state())) {
             BackupFile.write(file, backup);
             return backup.state().revision();
         }
     }
 
     private void requireReady(String what) {
-        if (!node.isReady()) {
-            throw new IllegalStateException("node " + node.cluster().self().id()
+        if (!node().isReady()) {
+            throw new IllegalStateException("node " + node().cluster().self().id()
                     + " has no configuration of its own to write " + what + " of; wait with awaitReady(...)");
         }
     }
 
+    /** Whether this was started with {@link ClientOptions}, and so only reads its layers. */
+    public boolean isClient() {
+        return instance.asNode().isEmpty();
+    }
+
     /** Whether what is read on this node comes out of its bundle; see {@link #head}. */
     public boolean isServingBundle() {
-        return node.reads().isShowingBundle();
+        return instance.reads().isShowingBundle();
     }
 
     /** What this node knows of itself and of the cluster. */
     public Status status() {
-        return Status.of(node, freshness());
+        return Status.of(instance, freshness());
     }
 
     /**
      * The metrics of this node, also after {@link #close}: {@code confab.metrics().prometheusText()} is what Prometheus scrapes.
      */
     public ConfabMetrics metrics() {
-        return MetricsAccess.METRICS.get().of(node);
+        return MetricsAccess.METRICS.get().of(instance);
     }
 
     /** The other nodes that this one knows, by name, those that are gone among them for a day. */
     public List<PeerStatus> peers() {
-        return PeerStatus.of(node);
+        return PeerStatus.of(node());
     }
 
     /**
@@ -736,7 +748,7 @@ public final class Confab implements AutoCloseable {
      * @throws IllegalStateException where there are a thousand such listeners already
      */
     public Subscription listenToPeers(PeerListener listener) {
-        return node.cluster().listen(Objects.requireNonNull(listener, "listener"));
+        return node().cluster().listen(Objects.requireNonNull(listener, "listener"));
     }
 
     /**
@@ -800,7 +812,7 @@ public final class Confab implements AutoCloseable {
 
     /** Who leads, as far as this node knows. */
     public Optional<String> leader() {
-        return node.cluster().leader().map(Object::toString);
+        return node().cluster().leader().map(Object::toString);
     }
 
     /**
@@ -813,17 +825,22 @@ public final class Confab implements AutoCloseable {
         closer.close();
     }
 
+    /** @throws UnsupportedOperationException on a client */
+    private Node node() {
+        return instance.node();
+    }
+
     private void closeParts() {
         if (frontEnds != null) {
             frontEnds.close();
         }
         sources.forEach(FileSource::stop);
-        node.close();
+        instance.close();
     }
 
     /** The node's name and where it has come to. */
     @Override
     public String toString() {
-        return "Confab[" + node.cluster().self().id() + " at " + node.head() + "]";
+        return "Confab[" + instance.name() + " at " + head() + "]";
     }
 }

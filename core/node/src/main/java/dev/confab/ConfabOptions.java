@@ -9,10 +9,13 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.history.HistoryOptions;
 import dev.confab.http.HttpApi;
 import dev.confab.internal.backup.BackupLocation;
+import dev.confab.internal.client.ClientChecks;
+import dev.confab.internal.client.ClientSettings;
 import dev.confab.internal.frontend.ApiOptions;
 import dev.confab.internal.frontend.PageOptions;
 import dev.confab.internal.gossip.membership.NodeMetadata;
 import dev.confab.internal.gossip.membership.Seed;
+import dev.confab.internal.local.LocalAddresses;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.OptionChecks;
 import dev.confab.internal.local.PodDefaults;
@@ -42,8 +45,10 @@ public final class ConfabOptions {
     private final boolean hasShutdownHook;
     private final @Nullable PageOptions statusPage;
     private final @Nullable ApiOptions httpApi;
+    private final @Nullable ClientSettings client;
 
-    private ConfabOptions(NodeOptions node, Builder builder) {
+    private ConfabOptions(NodeOptions node, @Nullable ClientSettings client, Builder builder) {
+        this.client = client;
         this.node = node;
         this.httpApi = builder.httpApi;
         this.liveStartWithin = builder.liveStartWithin;
@@ -61,6 +66,20 @@ public final class ConfabOptions {
 
     NodeOptions node() {
         return node;
+    }
+
+    /** The same, for what only a node can do. */
+    NodeOptions ofMember() {
+        if (client != null) {
+            throw new UnsupportedOperationException(
+                    "a client has only its layers, so it cannot recover or restore a cluster; use the options of a node");
+        }
+        return node;
+    }
+
+    @Nullable
+    ClientSettings client() {
+        return client;
     }
 
     Duration liveWithin() {
@@ -107,6 +126,7 @@ public final class ConfabOptions {
         private @Nullable ClusterSecret secret;
         private final List<TokenIssuer> tokenIssuers = new ArrayList<>();
         private Keyring keyring = Keyring.EMPTY;
+        private @Nullable ClientOptions client;
         private boolean isInsecure;
         private boolean isSingle;
         private Durability durability = Durability.FSYNC;
@@ -532,6 +552,16 @@ public final class ConfabOptions {
             return this;
         }
 
+        /**
+         * Makes this application a client instead of a node. It then uses only its name and labels, the data directory, the bundle, the
+         * keys for sealed values, {@link #insecure}, and the times for freshness and closing. Seeds, a discovery, founders, backups, a
+         * status page and the HTTP API are refused. Its default name is the host's.
+         */
+        public Builder client(ClientOptions value) {
+            this.client = Objects.requireNonNull(value, "value");
+            return this;
+        }
+
         /** One of the limits that the cluster is founded with; means nothing to a node that joins a cluster. */
         public Builder limit(Limit limit, long max) {
             this.limits = limits.with(limit, max);
@@ -544,6 +574,9 @@ public final class ConfabOptions {
          * @throws IllegalArgumentException where they do not fit together; the message says what to do
          */
         public ConfabOptions build() {
+            if (client != null) {
+                return buildClient(client.settings());
+            }
             return build(
                     founders > 0 && discovery != null
                             ? PodDefaults.addresses(listen, advertise, discovery)
@@ -551,10 +584,29 @@ public final class ConfabOptions {
         }
 
         private ConfabOptions build(Addresses addresses) {
+            PeerId name =
+                    Objects.requireNonNullElseGet(node, () -> founders > 0 ? PodDefaults.name() : PeerId.of("node"));
+            NodeOptions options = nodeOptions(name, addresses, history);
+            OptionChecks.check(options, isSingle);
+            if (httpApi != null) {
+                httpApi.check(!tokenIssuers.isEmpty());
+            }
+            return new ConfabOptions(options, null, this);
+        }
+
+        private ConfabOptions buildClient(ClientSettings settings) {
+            PeerId name = Objects.requireNonNullElseGet(
+                    node, () -> PodDefaults.name(LocalAddresses.hostName().orElse("client")));
+            NodeOptions options = nodeOptions(name, new Addresses(null, null), history.off());
+            ClientChecks.check(options, settings, statusPage != null || httpApi != null);
+            return new ConfabOptions(options, settings, this);
+        }
+
+        private NodeOptions nodeOptions(PeerId name, Addresses addresses, HistoryOptions kept) {
             boolean isPod = founders > 0;
-            NodeOptions options = new NodeOptions(
+            return new NodeOptions(
                     cluster,
-                    Objects.requireNonNullElseGet(node, () -> isPod ? PodDefaults.name() : PeerId.of("node")),
+                    name,
                     addresses.listen(),
                     addresses.advertise(),
                     seeds,
@@ -570,7 +622,7 @@ public final class ConfabOptions {
                     Objects.requireNonNullElse(voterPatience, isPod ? PodDefaults.VOTER_PATIENCE : VOTER_PATIENCE),
                     bundle,
                     liveWithin,
-                    history,
+                    kept,
                     isHistoryOnDemand,
                     tokenIssuers,
                     keyring,
@@ -579,11 +631,6 @@ public final class ConfabOptions {
                     Objects.requireNonNullElse(closeWithin, isPod ? PodDefaults.CLOSE_WITHIN : CLOSE_WITHIN_MIN),
                     spreadsVoters,
                     areBackupsOff && backups == null);
-            OptionChecks.check(options, isSingle);
-            if (httpApi != null) {
-                httpApi.check(!tokenIssuers.isEmpty());
-            }
-            return new ConfabOptions(options, this);
         }
 
         ConfabOptions buildInMemory() {

@@ -49,7 +49,7 @@ public final class ConfigList {
     /** For each item its keys, such as {@code port} or {@code tags[0]}, and their values; an item that is a text has the empty key. Throws as {@link #items}. */
     public List<Map<String, String>> records() {
         Namespace values = readable.get();
-        boolean isSealed = context.node().replica().state().seals().covers(list.namespace());
+        boolean isSealed = context.instance().reads().stableState().seals().covers(list.namespace());
         Encryption encryption = context.encryption();
         return ListItems.read(
                 list,

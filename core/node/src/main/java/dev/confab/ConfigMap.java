@@ -51,7 +51,6 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigMap extends ConfigView {
 
     private final CandidateOverlay readableState;
-    private final Labels labels;
     private final String name;
     private final WriteContext context;
     private final @Nullable Duration bound;
@@ -68,9 +67,8 @@ public final class ConfigMap extends ConfigView {
     }
 
     private ConfigMap(String name, WriteContext context, @Nullable Duration bound) {
-        super(context.node(), Layers.of(name));
-        this.readableState = node.reads().readableState();
-        this.labels = new Labels(node, name);
+        super(context.instance(), Layers.of(name));
+        this.readableState = instance.reads().readableState();
         this.name = name;
         this.context = context;
         this.bound = bound;
@@ -133,7 +131,7 @@ public final class ConfigMap extends ConfigView {
         requireWithinBound();
         Optional<VersionedValue> shown =
                 readableState.state().stable().namespace(name).get(key);
-        return node.reads().unopened(name, key).or(() -> shown);
+        return instance.reads().unopened(name, key).or(() -> shown);
     }
 
     @Override
@@ -206,7 +204,7 @@ public final class ConfigMap extends ConfigView {
 
     @Override
     public Subscription listen(Watch watch, Listener listener) {
-        return node.reads().watches().listen(name, watch, listener);
+        return instance.reads().watches().listen(name, watch, listener);
     }
 
     /**
@@ -238,9 +236,12 @@ public final class ConfigMap extends ConfigView {
      * order of its own, such as a {@code LinkedHashMap}, counts as a file; a {@code HashMap} or {@code TreeMap} leaves the order as it is.
      */
     public CompletableFuture<ImportResult> importValues(Map<String, String> values, ImportMode mode) {
-        NamespaceImport imported = new NamespaceImport(node, name, mode, values);
-        return node.calls()
-                .answer(() -> imported.write(context), outcome -> ImportResult.of(node.replica(), outcome, imported));
+        NamespaceImport imported = new NamespaceImport(context.node(), name, mode, values);
+        return context.node()
+                .calls()
+                .answer(
+                        () -> imported.write(context),
+                        outcome -> ImportResult.of(context.node().replica(), outcome, imported));
     }
 
     /**
@@ -250,19 +251,19 @@ public final class ConfigMap extends ConfigView {
      * @return a future of {@code Committed}, {@code Unchanged} or {@code Conflict}
      */
     public CompletableFuture<Outcome> importIfRevision(Map<String, String> values, ImportMode mode, long revision) {
-        return context.commit(new NamespaceImport(node, name, mode, values).commandIf(revision));
+        return context.commit(new NamespaceImport(context.node(), name, mode, values).commandIf(revision));
     }
 
     /** What an import of that file would change if it were committed now. Writes nothing. */
     public Difference previewImport(Path file, ImportMode mode, String... profiles) {
         requireWithinBound();
-        return new NamespaceImport(node, name, mode, read(file, mode, FormatLimits.DEFAULTS, profiles))
-                .preview(node.reads().stableState(), context);
+        return new NamespaceImport(context.node(), name, mode, read(file, mode, FormatLimits.DEFAULTS, profiles))
+                .preview(instance.reads().stableState(), context);
     }
 
     private Map<String, String> read(Path file, ImportMode mode, FormatLimits limits, String... profiles) {
         return NamespaceImport.read(
-                node,
+                context.node(),
                 name,
                 () -> mode == ImportMode.REPLACE
                         ? ConfigFile.readNonEmpty(file, limits, profiles)
@@ -271,7 +272,7 @@ public final class ConfigMap extends ConfigView {
 
     /** What {@link #importValues} would do, by what this node has now, its rules included. Asks nobody and writes nothing. */
     public DryRun dryRunImport(Map<String, String> values, ImportMode mode) {
-        return context.dryRun(new NamespaceImport(node, name, mode, values).dryRunCommand());
+        return context.dryRun(new NamespaceImport(context.node(), name, mode, values).dryRunCommand());
     }
 
     /**
@@ -302,12 +303,12 @@ public final class ConfigMap extends ConfigView {
      * @throws UncheckedIOException where a file cannot be read
      */
     public PastView at(long revision) {
-        return node.decryptor().open(node.history().at(name, revision));
+        return context.node().decryptor().open(context.node().history().at(name, revision));
     }
 
     /** As {@link #at(long)}: as it was at that moment, by the time that is written into each commit. */
     public PastView at(Instant time) {
-        return node.decryptor().open(node.history().at(name, time));
+        return context.node().decryptor().open(context.node().history().at(name, time));
     }
 
     /**
@@ -316,7 +317,7 @@ public final class ConfigMap extends ConfigView {
      * @throws IllegalArgumentException where there is no such label, as far as this node sees
      */
     public PastView at(String label) {
-        return at(labels.revision(label));
+        return at(ownLabels().revision(label));
     }
 
     /**
@@ -325,7 +326,7 @@ public final class ConfigMap extends ConfigView {
      * @return a future of {@code Committed}, or of {@code Conflict} where there is a label of that name already
      */
     public CompletableFuture<Outcome> label(String label) {
-        return label(label, node.reads().position().revision());
+        return label(label, instance.reads().position().revision());
     }
 
     /**
@@ -339,7 +340,7 @@ public final class ConfigMap extends ConfigView {
      * @throws dev.confab.replica.BoundExceededException where the namespace has {@value Labels#LABELS_MAX} labels already
      */
     public CompletableFuture<Outcome> label(String label, long revision) {
-        return context.commit(labels.add(label, revision));
+        return context.commit(ownLabels().add(label, revision));
     }
 
     /**
@@ -348,22 +349,22 @@ public final class ConfigMap extends ConfigView {
      * @return a future of {@code Committed}, or of {@code Conflict} where it marks another, or is gone: see {@link #labels}
      */
     public CompletableFuture<Outcome> moveLabel(String label, long expectedRevision, long newRevision) {
-        return labels.move(label, expectedRevision, newRevision, context);
+        return ownLabels().move(label, expectedRevision, newRevision, context);
     }
 
     /** Removes a label; the outcome is {@code Unchanged} where it does not exist. */
     public CompletableFuture<Outcome> removeLabel(String label) {
-        return context.commit(labels.remove(label));
+        return context.commit(ownLabels().remove(label));
     }
 
     /** The labels of this namespace by name, and the revisions that they mark, as far as this node sees. */
     public SortedMap<String, Long> labels() {
-        return labels.all();
+        return ownLabels().all();
     }
 
     /** Begins a rollback of this namespace, by this author and for this reason; say {@code to(...)} and {@code commit()}. */
     public Rollback rollback() {
-        return new Rollback(context).namespace(name);
+        return new Rollback(context.onNode()).namespace(name);
     }
 
     /**
@@ -371,12 +372,14 @@ public final class ConfigMap extends ConfigView {
      * decrypted if this node can, and are sealed text otherwise.
      */
     public HistoryPage history(HistoryRange range) {
-        return node.decryptor().open(name, node.history().page(name, null, range));
+        return context.node().decryptor().open(name, context.node().history().page(name, null, range));
     }
 
     /** The commits that changed that key, newest first, with what they did to it and nothing else. */
     public HistoryPage history(String key, HistoryRange range) {
-        return node.decryptor().open(name, node.history().page(name, Objects.requireNonNull(key, "key"), range));
+        return context.node()
+                .decryptor()
+                .open(name, context.node().history().page(name, Objects.requireNonNull(key, "key"), range));
     }
 
     /** What differs between two moments of this namespace; the second may be the earlier one. As {@link #at(long)}. */
@@ -386,7 +389,7 @@ public final class ConfigMap extends ConfigView {
 
     /** What differs between a labelled revision of this namespace and what it is now. As {@link #at(String)}. */
     public Comparison diff(String label) {
-        return Comparison.of(at(label), at(node.replica().state().revision()));
+        return Comparison.of(at(label), at(context.node().replica().state().revision()));
     }
 
     /** The namespace's name, without its values. */
@@ -395,9 +398,13 @@ public final class ConfigMap extends ConfigView {
         return "ConfigMap[" + name + "]";
     }
 
+    private Labels ownLabels() {
+        return new Labels(context.node(), name);
+    }
+
     private CompletableFuture<Outcome.Committed> put(Operation.Put put) {
         Command command = new Command.Update(List.of(), List.of(put), false);
-        return node.calls().answer(() -> context.write(command).thenApply(Writes::committed));
+        return context.node().calls().answer(() -> context.write(command).thenApply(Writes::committed));
     }
 
     private CompletableFuture<Outcome> update(List<Condition> conditions, Operation operation, boolean onlyIfChanged) {
@@ -408,7 +415,7 @@ public final class ConfigMap extends ConfigView {
         View seen = view();
         String value = seen.values.value(key);
         if (seen.isSealed && value != null && SealedText.isSealed(value)) {
-            throw node.reads().keyring().failure(name, key, value);
+            throw instance.reads().keyring().failure(name, key, value);
         }
         return value;
     }
@@ -437,14 +444,14 @@ public final class ConfigMap extends ConfigView {
     /** As stored, without candidates: what writes compare with, and replace. */
     private State stable() {
         requireWithinBound();
-        return node.reads().stableState();
+        return instance.reads().stableState();
     }
 
     private void requireWithinBound() {
         if (bound == null) {
             return;
         }
-        Optional<Duration> age = node.nodeHealth().viewAge();
+        Optional<Duration> age = instance.health().viewAge();
         if (age.filter(known -> known.compareTo(bound) <= 0).isEmpty()) {
             throw StaleViewException.olderThan(bound, age);
         }

@@ -49,6 +49,7 @@ public final class ConfigSchema {
 
     static ConfigSchema of(WriteContext context, String namespace) {
         ConfigView.requireNamespace(namespace);
+        context.instance().requireHeld(namespace);
         return new ConfigSchema(namespace, context, false, List.of());
     }
 
@@ -173,6 +174,6 @@ public final class ConfigSchema {
     }
 
     private Schema schema() {
-        return context.node().reads().readableState().state().schemaOf(namespace);
+        return context.instance().reads().readableState().state().schemaOf(namespace);
     }
 }

@@ -1,6 +1,6 @@
 package dev.confab;
 
-import dev.confab.internal.node.Node;
+import dev.confab.internal.node.Instance;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.settings.Binder;
 import dev.confab.internal.state.SystemNamespaces;
@@ -26,11 +26,12 @@ import java.util.SortedMap;
  */
 public abstract sealed class ConfigView permits ConfigMap, LayeredMap {
 
-    final Node node;
+    final Instance instance;
     final Layers layers;
 
-    ConfigView(Node node, Layers layers) {
-        this.node = node;
+    ConfigView(Instance instance, Layers layers) {
+        layers.namespaces().forEach(instance::requireHeld);
+        this.instance = instance;
         this.layers = layers;
     }
 
@@ -92,7 +93,7 @@ public abstract sealed class ConfigView permits ConfigMap, LayeredMap {
 
     /** As {@link #setting(String, Class, Object)}, for lists, sets, maps and types of the application. */
     public <T> Setting<T> setting(String key, ValueType<T> type, T fallback) {
-        return node.reads().settings().setting(layers, key, type, fallback);
+        return instance.reads().settings().setting(layers, key, type, fallback);
     }
 
     /** As {@link #setting(String, Class, Object)}, with a decoder of the application. */
@@ -115,26 +116,26 @@ public abstract sealed class ConfigView permits ConfigMap, LayeredMap {
      * @throws IllegalArgumentException where that type cannot be bound; the message has all reasons
      */
     public <T> Setting<T> bind(String prefix, Class<T> type) {
-        return node.reads().settings().bind(layers, prefix, Binder.of(type));
+        return instance.reads().settings().bind(layers, prefix, Binder.of(type));
     }
 
     /** As {@link #bind(String, Class)}, with decoders of the application for parts of the record. */
     public <T> Setting<T> bind(String prefix, Class<T> type, Decoders decoders) {
-        return node.reads().settings().bind(layers, prefix, Binder.of(type, decoders));
+        return instance.reads().settings().bind(layers, prefix, Binder.of(type, decoders));
     }
 
     /** As {@link #bind(String, Class)}, for a record whose parts have their defaults from an instance. */
     public <T extends Record> Setting<T> bind(String prefix, T defaults) {
-        return node.reads().settings().bind(layers, prefix, Binder.of(defaults));
+        return instance.reads().settings().bind(layers, prefix, Binder.of(defaults));
     }
 
     /** As {@link #bind(String, Record)}, with decoders of the application for parts of the record. */
     public <T extends Record> Setting<T> bind(String prefix, T defaults, Decoders decoders) {
-        return node.reads().settings().bind(layers, prefix, Binder.of(defaults, decoders));
+        return instance.reads().settings().bind(layers, prefix, Binder.of(defaults, decoders));
     }
 
     /** Where the value of a key comes from, since when, and who was told. */
     public Explanation explain(String key) {
-        return Explanation.of(node, layers, key);
+        return Explanation.of(instance, layers, key);
     }
 }

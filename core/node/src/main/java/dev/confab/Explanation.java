@@ -2,7 +2,7 @@ package dev.confab;
 
 import dev.confab.internal.concurrent.Attachments;
 import dev.confab.internal.local.ReadPath;
-import dev.confab.internal.node.Node;
+import dev.confab.internal.node.Instance;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.Layers;
@@ -92,34 +92,36 @@ public record Explanation(
         return UNREADABLE.of(this);
     }
 
-    static Explanation of(Node node, Layers layers, String key) {
-        LayeredView view = node.reads().views().of(layers);
+    static Explanation of(Instance instance, Layers layers, String key) {
+        LayeredView view = instance.reads().views().of(layers);
         LayeredValues present = view.present();
         List<Held> held = new ArrayList<>();
-        present.stable().forEachLayer(key, (layer, value) -> held.add(held(node, layer, value)));
+        present.stable().forEachLayer(key, (layer, value) -> held.add(held(instance, layer, value)));
         Optional<Held> effective = Optional.ofNullable(present.counting(key))
                 .map(counting -> held(
-                        node,
+                        instance,
                         present.layerNameOf(counting),
                         present.values().get(counting).orElseThrow()));
-        List<Told> told =
-                new ArrayList<>(node.reads().watches().told(layers.namespaces().get(0), view, key));
-        told.addAll(node.reads().settings().told(view, key));
-        List<Rejection> rejections = node.reads().settings().rejected(view, key);
-        List<RolloutStatus> rollouts =
-                node.rollouts().statuses().ofKey(present.state().stable(), layers.namespaces(), key);
+        List<Told> told = new ArrayList<>(
+                instance.reads().watches().told(layers.namespaces().get(0), view, key));
+        told.addAll(instance.reads().settings().told(view, key));
+        List<Rejection> rejections = instance.reads().settings().rejected(view, key);
+        List<RolloutStatus> rollouts = instance.asNode()
+                .map(member ->
+                        member.rollouts().statuses().ofKey(present.state().stable(), layers.namespaces(), key))
+                .orElse(List.of());
         Explanation explanation = new Explanation(key, effective, held, told, rejections, rollouts);
-        Optional<String> unreadable = whyUnreadable(node, present.stable(), key);
+        Optional<String> unreadable = whyUnreadable(instance, present.stable(), key);
         return unreadable.isEmpty() ? explanation : UNREADABLE.attach(explanation, unreadable);
     }
 
-    private static Optional<String> whyUnreadable(Node node, LayeredValues stable, String key) {
+    private static Optional<String> whyUnreadable(Instance instance, LayeredValues stable, String key) {
         String namespace = stable.sealedNamespaceOf(key);
         String counting = stable.counting(key);
         if (namespace == null || counting == null) {
             return Optional.empty();
         }
-        ReadPath reads = node.reads();
+        ReadPath reads = instance.reads();
         return stable.failure(key)
                 .map(Throwable::getMessage)
                 .or(() -> reads.unopened(namespace, counting)
@@ -127,13 +129,13 @@ public record Explanation(
                         .map(failure -> failure.getMessage() + "; this node keeps the last good value"));
     }
 
-    private static Held held(Node node, String namespace, VersionedValue value) {
+    private static Held held(Instance instance, String namespace, VersionedValue value) {
         return new Held(
                 namespace,
                 value.value(),
                 value.version(),
                 value.revision(),
-                node.replica().commit(value.revision()).map(Explanation::written));
+                instance.recentCommit(value.revision()).map(Explanation::written));
     }
 
     private static Written written(RecentCommit recent) {

@@ -1,7 +1,7 @@
 package dev.confab;
 
 import dev.confab.internal.layers.LayerList;
-import dev.confab.internal.node.Node;
+import dev.confab.internal.node.Instance;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.Layers;
@@ -26,12 +26,12 @@ public final class LayeredMap extends ConfigView {
 
     private final LayeredView view;
 
-    private LayeredMap(Node node, Layers layers) {
-        super(node, layers);
-        this.view = node.reads().views().of(layers);
+    private LayeredMap(Instance instance, Layers layers) {
+        super(instance, layers);
+        this.view = instance.reads().views().of(layers);
     }
 
-    static LayeredMap of(Node node, List<String> names) {
+    static LayeredMap of(Instance instance, List<String> names) {
         List<String> namespaces = new ArrayList<>(List.of(GLOBAL));
         String path = "";
         for (String name : names) {
@@ -39,7 +39,7 @@ public final class LayeredMap extends ConfigView {
             namespaces.add(0, path);
         }
         namespaces.forEach(ConfigView::requireNamespace);
-        return new LayeredMap(node, new Layers(List.of(), namespaces));
+        return new LayeredMap(instance, new Layers(List.of(), namespaces));
     }
 
     /**
@@ -61,7 +61,7 @@ public final class LayeredMap extends ConfigView {
         List<String> checked = LayerList.require("the list of layers", highest, namespaces);
         Layers all = new Layers(layers.overrides(), checked);
         if (!all.overrides().isEmpty()) {
-            node.overrideLog().add(all);
+            instance.overrideLog().add(all);
         }
         return derived(all);
     }
@@ -71,13 +71,13 @@ public final class LayeredMap extends ConfigView {
      * the highest. The node logs once which stored keys they hide.
      */
     public LayeredMap overriddenBy(Overrides overrides) {
-        node.overrideLog().add(new Layers(List.of(overrides.layer()), layers.namespaces()));
+        instance.overrideLog().add(new Layers(List.of(overrides.layer()), layers.namespaces()));
         return derived(layers.under(overrides.layer()));
     }
 
     private LayeredMap derived(Layers other) {
-        LayeredMap map = new LayeredMap(node, other);
-        node.missingLayers().checkAdded(map.view);
+        LayeredMap map = new LayeredMap(instance, other);
+        instance.missingLayers().checkAdded(map.view);
         return map;
     }
 
@@ -111,7 +111,7 @@ public final class LayeredMap extends ConfigView {
         LayeredValues present = view.present().stable();
         return Optional.ofNullable(present.counting(key))
                 .flatMap(counting -> Optional.ofNullable(present.sealedNamespaceOf(counting))
-                        .flatMap(namespace -> node.reads().unopened(namespace, counting))
+                        .flatMap(namespace -> instance.reads().unopened(namespace, counting))
                         .or(() -> present.values().get(counting)));
     }
 
@@ -127,7 +127,7 @@ public final class LayeredMap extends ConfigView {
 
     @Override
     public Subscription listen(Watch watch, Listener listener) {
-        return node.reads().watches().listen(view, watch, listener);
+        return instance.reads().watches().listen(view, watch, listener);
     }
 
     /** The layers, the highest first, without values. */

@@ -16,7 +16,7 @@ record SourceTarget(Node self, Duration deadline) implements PublicationTarget {
 
     @Override
     public String node() {
-        return Writes.author(self);
+        return self.name().name();
     }
 
     @Override

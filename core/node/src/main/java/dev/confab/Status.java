@@ -5,6 +5,8 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.Attachments;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.health.NodeHealth;
+import dev.confab.internal.node.ClusterView;
+import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.voters.Placement;
 import dev.confab.runtime.Connection;
@@ -153,25 +155,32 @@ public record Status(
         return DETAILS.of(this).placement().fatalLosses();
     }
 
-    static Status of(Node node, Freshness freshness) {
-        boolean hasFailed = node.nodeHealth().hasFailed(); // first, so that the problem names it
+    static Status of(Instance instance, Freshness freshness) {
+        boolean hasFailed = instance.health().hasFailed(); // first, so that the problem names it
+        Optional<Node> node = instance.asNode();
+        Optional<ClusterView> cluster = node.map(Node::cluster);
         Status status = new Status(
-                node.cluster().self().id().name(),
-                node.cluster().self().address().toString(),
-                node.isReady(),
-                node.cluster().isVoter(),
-                node.cluster().voters().stream().map(Object::toString).toList(),
-                node.cluster().leader().map(Object::toString),
-                node.cluster().term(),
-                node.reads().position().head(),
+                instance.name().name(),
+                cluster.map(view -> view.self().address().toString()).orElse(""),
+                instance.isReady(),
+                cluster.filter(ClusterView::isVoter).isPresent(),
+                cluster.stream()
+                        .flatMap(view -> view.voters().stream())
+                        .map(Object::toString)
+                        .toList(),
+                cluster.flatMap(ClusterView::leader).map(Object::toString),
+                cluster.map(ClusterView::term).orElse(0L),
+                instance.reads().position().head(),
                 freshness,
-                node.nodeHealth().connection(),
-                PeerStatus.of(node),
-                node.rejections(),
-                node.reads().settings().rejected(),
-                node.reads().settings().rejections(),
-                node.problem(),
-                node.cluster().rules());
-        return DETAILS.attach(status, Details.of(node, hasFailed));
+                instance.health().connection(),
+                node.map(PeerStatus::of).orElse(List.of()),
+                node.map(Node::rejections).orElse(Map.of()),
+                instance.reads().settings().rejected(),
+                instance.reads().settings().rejections(),
+                instance.problem(),
+                cluster.map(ClusterView::rules).orElse(0));
+        Details details = node.map(member -> Details.of(member, hasFailed))
+                .orElse(new Details("", List.of(), hasFailed, Placement.UNKNOWN));
+        return DETAILS.attach(status, details);
     }
 }

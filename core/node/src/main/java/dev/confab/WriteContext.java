@@ -1,6 +1,7 @@
 package dev.confab;
 
 import dev.confab.access.Credential;
+import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.permissions.Permissions;
 import dev.confab.internal.seal.Keyring;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param mayRead the namespaces that the warnings of its writes may name
  */
 record WriteContext(
-        Node node,
+        Instance instance,
         String author,
         String reason,
         Duration deadline,
@@ -39,31 +40,49 @@ record WriteContext(
         Predicate<String> mayRead) {
 
     /** On behalf of the node itself, without a reason. */
-    static WriteContext of(Node node, Duration deadline) {
+    static WriteContext of(Instance instance, Duration deadline) {
         return new WriteContext(
-                node, Writes.author(node), "", deadline, null, node.reads().keyring(), true, namespace -> true);
+                instance,
+                instance.name().name(),
+                "",
+                deadline,
+                null,
+                instance.reads().keyring(),
+                true,
+                namespace -> true);
+    }
+
+    /** @throws UnsupportedOperationException on a client */
+    Node node() {
+        return instance.node();
+    }
+
+    /** Returns this context, for an object that only a node can use. Throws as {@link #node}. */
+    WriteContext onNode() {
+        var unused = node();
+        return this;
     }
 
     WriteContext as(String newAuthor) {
-        return new WriteContext(node, newAuthor, reason, deadline, credential, keyring, checksOwnGrants, mayRead);
+        return new WriteContext(instance, newAuthor, reason, deadline, credential, keyring, checksOwnGrants, mayRead);
     }
 
     WriteContext as(Credential newCredential) {
-        if (!node.permissions().voters().isSet()) {
+        if (!node().permissions().voters().isSet()) {
             throw new IllegalStateException(
                     "a token goes only to the voters' certificates, and this node does not know them;"
                             + " start it with Tls.voters(...)");
         }
-        return new WriteContext(node, author, reason, deadline, newCredential, keyring, checksOwnGrants, mayRead);
+        return new WriteContext(instance, author, reason, deadline, newCredential, keyring, checksOwnGrants, mayRead);
     }
 
     WriteContext because(String newReason) {
-        return new WriteContext(node, author, newReason, deadline, credential, keyring, checksOwnGrants, mayRead);
+        return new WriteContext(instance, author, newReason, deadline, credential, keyring, checksOwnGrants, mayRead);
     }
 
     WriteContext within(Duration newDeadline) {
         return new WriteContext(
-                node,
+                instance,
                 author,
                 reason,
                 Writes.requireDeadline(newDeadline),
@@ -76,7 +95,7 @@ record WriteContext(
     /** For an operation of the HTTP API, which checks rights itself. */
     WriteContext forCall(boolean usesKeys, Predicate<String> callerMayRead) {
         return new WriteContext(
-                node,
+                instance,
                 author,
                 reason,
                 deadline,
@@ -93,12 +112,12 @@ record WriteContext(
 
     /** Returns a future for the node's own steps; see {@link Node#calls}. Call it on the application's thread, as {@link #request}. */
     CompletableFuture<Outcome> write(Command command) {
-        return request(by -> node.writes().write(by, command, deadline, encryption()));
+        return request(by -> node().writes().write(by, command, deadline, encryption()));
     }
 
     /** As {@link #write}, with a future for the application. */
     CompletableFuture<Outcome> commit(Command command) {
-        return node.calls().answer(() -> write(command));
+        return node().calls().answer(() -> write(command));
     }
 
     /**
@@ -117,21 +136,21 @@ record WriteContext(
 
     /** As {@link #request}, with a future for the application. */
     <T> CompletableFuture<T> answer(Function<Requester, CompletableFuture<T>> call) {
-        return node.calls().answer(() -> request(call));
+        return node().calls().answer(() -> request(call));
     }
 
     /** What the command would do, by what this node has now. Only the leader knows who a token is, so grants are checked only without one. */
     DryRun dryRun(Command command) {
-        return dryRun(command, node.permissions().now());
+        return dryRun(command, node().permissions().now());
     }
 
     /** Without a time, the daily bytes of quotas are not checked. */
     DryRun dryRun(Command command, @Nullable Instant now) {
         Encryption encryption = encryption();
-        Cause cause = new Cause(author, node.replica().node().name(), reason);
-        Rehearsal rehearsal = node.writes().rehearse(cause, command, encryption, now);
+        Cause cause = new Cause(author, node().replica().node().name(), reason);
+        Rehearsal rehearsal = node().writes().rehearse(cause, command, encryption, now);
         DryRunEvaluation evaluation = rehearsal.evaluation();
-        Permissions permissions = node.permissions();
+        Permissions permissions = node().permissions();
         boolean knowsCaller =
                 checksOwnGrants && credential == null && permissions.voters().isSet();
         DryRun dryRun = DryRun.of(

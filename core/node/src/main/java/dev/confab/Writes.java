@@ -1,6 +1,5 @@
 package dev.confab;
 
-import dev.confab.internal.node.Node;
 import dev.confab.model.Outcome;
 import java.time.Duration;
 
@@ -24,10 +23,6 @@ final class Writes {
             throw new IllegalArgumentException("a wait must be >= 0 and at most " + DEADLINE_MAX + ", was " + atMost);
         }
         return atMost;
-    }
-
-    static String author(Node node) {
-        return node.cluster().self().id().name();
     }
 
     /** For commands that can lose no condition. */

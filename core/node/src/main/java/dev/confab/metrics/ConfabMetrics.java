@@ -1,7 +1,7 @@
 package dev.confab.metrics;
 
+import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.MetricsAccess;
-import dev.confab.internal.node.Node;
 import java.util.List;
 
 /**
@@ -19,8 +19,8 @@ public final class ConfabMetrics {
 
     private final List<Metric> metrics;
 
-    private ConfabMetrics(Node node) {
-        this.metrics = MetricList.of(node);
+    private ConfabMetrics(Instance instance) {
+        this.metrics = MetricList.of(instance);
     }
 
     /** Returns all metrics in the text format of Prometheus, for an endpoint that it scrapes. */

@@ -4,6 +4,7 @@ import dev.confab.gossip.membership.MemberState;
 import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.gossip.transport.Rejections;
 import dev.confab.internal.gossip.transport.tls.Expiry;
+import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.voters.Location;
 import dev.confab.internal.write.WriteTotals;
@@ -18,42 +19,85 @@ import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.ToDoubleFunction;
 
-/** All metrics of a node: what they are called and what they mean. Values that take a calculation come from {@link NodeValues}. */
+/** All metrics of a node: what they are called and what they mean. Values that take a calculation come from {@link InstanceValues} and {@link NodeValues}. */
 final class MetricList {
 
-    private final Node node;
-    private final NodeValues values;
     private final List<Metric> metrics = new ArrayList<>();
 
-    private MetricList(Node node) {
-        this.node = node;
-        this.values = new NodeValues(node);
-    }
+    private MetricList() {}
 
-    static List<Metric> of(Node node) {
-        MetricList list = new MetricList(node);
-        list.addInfo();
-        list.addAgreement();
-        list.addSpread();
-        list.addWrites(node.writes().totals());
-        list.addConfiguration();
-        list.addProblems();
-        list.addBackups();
-        list.addCertificates();
+    /** A client has only the first two groups. */
+    static List<Metric> of(Instance instance) {
+        MetricList list = new MetricList();
+        list.addView(instance, new InstanceValues(instance));
+        list.addApplication(instance, new InstanceValues(instance));
+        instance.asNode().ifPresent(node -> {
+            NodeValues values = new NodeValues(node);
+            list.addAgreement(node, values);
+            list.addSpread(node, values);
+            list.addWrites(node.writes().totals());
+            list.addConfiguration(node, values);
+            list.addProblems(values);
+            list.addBackups(node, values);
+            list.addCertificates(values);
+        });
         return List.copyOf(list.metrics);
     }
 
-    private void addInfo() {
+    private void addView(Instance instance, InstanceValues values) {
         Sample info = new Sample(values.info(), () -> 1);
         metrics.add(new Metric(
                 "confab_info", Metric.Type.GAUGE, "Always 1; the labels say which node this is.", List.of(info)));
-    }
-
-    private void addAgreement() {
         gauge(
                 "confab_revision",
                 "Revision of this node's view.",
-                () -> node.reads().position().revision());
+                () -> instance.reads().position().revision());
+        gauge(
+                "confab_view_age_seconds",
+                "How old this node's view is at most; +Inf before anybody has confirmed it.",
+                values::viewAgeSeconds);
+        addEach(
+                "confab_connection",
+                Metric.Type.GAUGE,
+                "Connection state of this node: 1 for the current state.",
+                "state",
+                Connection.values(),
+                state -> number(instance.health().connection() == state));
+        gauge(
+                "confab_disk_failing",
+                "Whether this node could not write to its disk, or needed files were deleted.",
+                () -> number(instance.health().isDiskFailing()));
+        gauge(
+                "confab_impaired",
+                "Whether this node is healing after a shortage, has a stalled thread, or has failed for good.",
+                () -> number(instance.health().isImpaired()));
+    }
+
+    private void addApplication(Instance instance, InstanceValues values) {
+        summary(
+                "confab_listener_seconds",
+                "How long listeners of keys, namespaces, layers and settings took.",
+                () -> values.ofListeners(CallTotals::count),
+                () -> values.ofListeners(CallTotals::nanos));
+        counter(
+                "confab_listener_failures_total",
+                "How often a listener threw, or its executor rejected the call.",
+                () -> values.ofListeners(CallTotals::failures));
+        gauge(
+                "confab_rejected_values",
+                "Values that settings or Spring beans currently reject.",
+                () -> instance.reads().settings().rejected().size());
+        gauge(
+                "confab_undecryptable_values",
+                "Sealed values that this node cannot decrypt although it has a key for their prefix.",
+                instance.reads()::unopenedCount);
+        gauge(
+                "confab_pending_restart_keys",
+                "Changed keys for which beans, or the programs of an agent, need a restart.",
+                values::pendingRestartKeys);
+    }
+
+    private void addAgreement(Node node, NodeValues values) {
         gauge("confab_voters", "Voters that are alive; 0 on nodes that do not vote.", values::livingVoters);
         gauge(
                 "confab_leader_known",
@@ -69,18 +113,7 @@ final class MetricList {
         counter("confab_leader_changes_total", "How often the leader changed.", node::leaderChanges);
     }
 
-    private void addSpread() {
-        gauge(
-                "confab_view_age_seconds",
-                "How old this node's view is at most; +Inf before anybody has confirmed it.",
-                values::viewAgeSeconds);
-        addEach(
-                "confab_connection",
-                Metric.Type.GAUGE,
-                "Connection state of this node: 1 for the current state.",
-                "state",
-                Connection.values(),
-                state -> number(node.nodeHealth().connection() == state));
+    private void addSpread(Node node, NodeValues values) {
         addEach(
                 "confab_members",
                 Metric.Type.GAUGE,
@@ -113,28 +146,7 @@ final class MetricList {
                 () -> writes.calls().nanos());
     }
 
-    private void addConfiguration() {
-        summary(
-                "confab_listener_seconds",
-                "How long listeners of keys, namespaces, layers and settings took.",
-                () -> values.ofListeners(CallTotals::count),
-                () -> values.ofListeners(CallTotals::nanos));
-        counter(
-                "confab_listener_failures_total",
-                "How often a listener threw, or its executor rejected the call.",
-                () -> values.ofListeners(CallTotals::failures));
-        gauge(
-                "confab_rejected_values",
-                "Values that settings or Spring beans currently reject.",
-                () -> node.reads().settings().rejected().size());
-        gauge(
-                "confab_undecryptable_values",
-                "Sealed values that this node cannot decrypt although it has a key for their prefix.",
-                node.reads()::unopenedCount);
-        gauge(
-                "confab_pending_restart_keys",
-                "Changed keys for which beans, or the programs of an agent, need a restart.",
-                values::pendingRestartKeys);
+    private void addConfiguration(Node node, NodeValues values) {
         addEach(
                 "confab_rollouts",
                 Metric.Type.GAUGE,
@@ -152,19 +164,11 @@ final class MetricList {
                 () -> node.replica().state().bytes());
     }
 
-    private void addProblems() {
+    private void addProblems(NodeValues values) {
         gauge(
                 "confab_pending_overdue_seconds",
                 "For how long the first scheduled change, or the end of a temporary value, is overdue.",
                 values::overdueSeconds);
-        gauge(
-                "confab_disk_failing",
-                "Whether this node could not write to its disk, or needed files were deleted.",
-                () -> number(node.nodeHealth().isDiskFailing()));
-        gauge(
-                "confab_impaired",
-                "Whether this node is healing after a shortage, has a stalled thread, or has failed for good.",
-                () -> number(node.nodeHealth().isImpaired()));
         addEach(
                 "confab_rejected_datagrams_total",
                 Metric.Type.COUNTER,
@@ -174,7 +178,7 @@ final class MetricList {
                 values::rejections);
     }
 
-    private void addBackups() {
+    private void addBackups(Node node, NodeValues values) {
         gauge(
                 "confab_backup_age_seconds",
                 "Age of the newest automatic backup, which grows while nothing changes; +Inf if there is none.",
@@ -189,7 +193,7 @@ final class MetricList {
                 () -> number(node.areBackupsFailing()));
     }
 
-    private void addCertificates() {
+    private void addCertificates(NodeValues values) {
         metrics.add(new Metric(
                 "confab_certificate_expiry_seconds",
                 Metric.Type.GAUGE,

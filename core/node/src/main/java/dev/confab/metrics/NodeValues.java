@@ -4,12 +4,10 @@ import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.backup.Backups;
-import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.transport.Rejections;
 import dev.confab.internal.gossip.transport.tls.Expiry;
 import dev.confab.internal.gossip.transport.tls.NodeCertificates;
-import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
@@ -20,22 +18,12 @@ import dev.confab.runtime.Connection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 
-/** Reads the present values of the metrics from a node, which may be closed. Thread-safe. */
+/** Reads the present values of the metrics that only a node has. It may be closed. Thread-safe. */
 record NodeValues(Node node) {
-
-    Map<String, String> info() {
-        String version = NodeValues.class.getPackage().getImplementationVersion();
-        return Map.of(
-                "cluster", node.clusterName(),
-                "node", node.cluster().self().id().name(),
-                "version", version == null ? "unknown" : version); // not out of the published jar
-    }
 
     double livingVoters() {
         List<PeerId> voters = isVoting() ? node.cluster().voters() : List.of();
@@ -59,11 +47,6 @@ record NodeValues(Node node) {
         return node.cluster().isVoter() && node.nodeHealth().connection() != Connection.CLOSED;
     }
 
-    /** Infinite where nothing is known of it, so that an alert for old views does not miss that. */
-    double viewAgeSeconds() {
-        return node.nodeHealth().viewAge().map(NodeValues::seconds).orElse(Double.POSITIVE_INFINITY);
-    }
-
     double members(MemberState state) {
         long peers = node.cluster().peers().stream()
                 .filter(peer -> peer.member().state() == state)
@@ -80,19 +63,6 @@ record NodeValues(Node node) {
                 .mapToLong(head -> Math.max(0, own.revision() - head.revision()))
                 .max()
                 .orElse(0);
-    }
-
-    double ofListeners(ToLongFunction<CallTotals> total) {
-        return total.applyAsLong(node.reads().watches().listenerCalls())
-                + total.applyAsLong(node.reads().settings().listenerCalls());
-    }
-
-    double pendingRestartKeys() {
-        return node.reads().beans().pendingRestarts().stream()
-                .filter(restart -> restart.isCertain())
-                .map(PendingRestart::key)
-                .distinct()
-                .count();
     }
 
     double rollouts(RolloutPhase phase) {
@@ -145,7 +115,7 @@ record NodeValues(Node node) {
                 .map(certificates -> certificates.current().expiry());
     }
 
-    private static double seconds(Duration duration) {
+    static double seconds(Duration duration) {
         return duration.toNanos() / 1e9;
     }
 }

@@ -18,6 +18,8 @@ public record OptionMessage(List<Object> parts) {
         API_INSECURE("HttpApi.insecure()", "--http-api-insecure"),
         API_TLS("HttpApi.tls(...)", "--http-api-certificate and --http-api-key"),
         API_TOKEN("HttpApi.token(...)", "--http-api-token"),
+        CLIENT("client(...)", "--url"),
+        CLIENT_TOKEN("tokenFile(...)", "--token-file"),
         DATA_DIRECTORY("dataDirectory(...)", "--data-directory"),
         DISCOVERY("discovery(...)", "--discovery"),
         FOUNDERS("founders(...)", "--founders"),

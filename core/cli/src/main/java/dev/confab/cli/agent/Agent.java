@@ -60,7 +60,7 @@ final class Agent implements BeanContainer, AutoCloseable {
 
     /** @throws IllegalArgumentException if a file has chosen a layer that the agent does not have */
     Agent(Confab confab, AgentSettings settings, RandomGenerator random) {
-        this.reads = NodeAccess.CONFAB.get().node(confab).reads();
+        this.reads = NodeAccess.CONFAB.get().instance(confab).reads();
         this.layers = settings.layers().open(confab);
         this.view = reads.views().of(new Layers(List.of(), layers.namespaces()));
         this.files = settings.files();

@@ -7,24 +7,18 @@ import dev.confab.cli.RefusedException;
 import dev.confab.cli.TokenSource;
 import dev.confab.internal.api.ApiLimits;
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.client.Authority;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.MissingCode;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -38,9 +32,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /** A node that serves the HTTP API. It sends the last position that it saw as {@code atLeast}, since a load balancer may choose another node. */
@@ -72,7 +64,7 @@ public final class HttpEndpoint implements Endpoint {
             builder.sslContext(new NoTlsContext());
         }
         settings.find("url-authority")
-                .ifPresent(file -> builder.sslContext(trusting("--url-authority", Path.of(file))));
+                .ifPresent(file -> builder.sslContext(Authority.trusting("--url-authority", Path.of(file))));
         this.client = builder.build();
     }
 
@@ -227,30 +219,5 @@ public final class HttpEndpoint implements Endpoint {
                     "--url is beyond this machine, so the token needs https://; or --insecure if the network is trusted");
         }
         return url.strip().replaceFirst("(/v1)?/*$", "");
-    }
-
-    /** Returns a context that trusts only the certificates of the file that an option names. */
-    public static SSLContext trusting(String option, Path pem) {
-        try (InputStream in = Files.newInputStream(pem)) {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            for (Certificate certificate :
-                    CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                store.setCertificateEntry(Integer.toString(store.size()), certificate);
-            }
-            if (store.size() == 0) {
-                throw new IOException("it is empty");
-            }
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
-        } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalArgumentException(
-                    MissingCode.explain(e)
-                            .orElse(option + " must be a PEM file of certificates, was " + pem + " (" + e + ")"),
-                    e);
-        }
     }
 }

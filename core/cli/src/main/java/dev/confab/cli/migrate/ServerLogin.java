@@ -1,7 +1,7 @@
 package dev.confab.cli.migrate;
 
 import dev.confab.cli.ListenAddress;
-import dev.confab.cli.client.HttpEndpoint;
+import dev.confab.internal.client.Authority;
 import dev.confab.internal.format.FileText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,8 +78,7 @@ final class ServerLogin {
                 url.replaceFirst("/+$", ""),
                 headers,
                 Optional.ofNullable(authority)
-                        .map(pem ->
-                                HttpEndpoint.trusting("--from-authority", pem).getSocketFactory()),
+                        .map(pem -> Authority.trusting("--from-authority", pem).getSocketFactory()),
                 timeout);
     }
 

@@ -30,7 +30,7 @@ public record HealthReport(boolean isUp, Map<String, Object> details) {
         status.problem().ifPresent(problem -> details.put("problem", problem));
         boolean isServing = status.isReady() || confab.isServingBundle();
         boolean isLive =
-                NodeAccess.CONFAB.get().node(confab).liveness().failure().isEmpty();
+                NodeAccess.CONFAB.get().instance(confab).liveness().failure().isEmpty();
         return new HealthReport(isServing && isLive && status.connection() != Connection.CLOSED, details);
     }
 }

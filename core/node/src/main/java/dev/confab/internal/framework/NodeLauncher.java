@@ -2,7 +2,7 @@ package dev.confab.internal.framework;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
-import dev.confab.internal.node.Node;
+import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.options.OptionSource;
 import dev.confab.internal.options.OptionTable;
@@ -114,13 +114,13 @@ public final class NodeLauncher {
         } else {
             awaitReady(confab, Objects.requireNonNullElse(readyWithin, READY_WITHIN));
         }
-        NodeAccess.CONFAB.get().node(confab).missingLayers().awaitWarnings();
+        NodeAccess.CONFAB.get().instance(confab).missingLayers().awaitWarnings();
     }
 
     /** With a copy on disk that takes as long as {@code confab.live-start-within} says. */
     private void awaitReady(Confab confab, Duration atMost) {
         Duration later = atMost.minus(SILENT_MAX);
-        if (NodeAccess.CONFAB.get().node(confab).isReady() || later.isNegative() || later.isZero()) {
+        if (NodeAccess.CONFAB.get().instance(confab).isReady() || later.isNegative() || later.isZero()) {
             confab.awaitReady(atMost);
             return;
         }
@@ -137,7 +137,7 @@ public final class NodeLauncher {
 
     /** Has no limit, because pods that give up in turn never meet. Ends if the node fails or is closed, or the thread is interrupted. */
     private void awaitJoined(Confab confab) {
-        Node node = NodeAccess.CONFAB.get().node(confab);
+        Instance node = NodeAccess.CONFAB.get().instance(confab);
         for (Duration wait = SILENT_MAX; !node.isReady(); wait = LOG_PAUSE) {
             try {
                 node.awaitReady(wait);

@@ -1,6 +1,6 @@
 package dev.confab.internal.frontend;
 
-import dev.confab.internal.node.Node;
+import dev.confab.internal.node.Instance;
 import java.time.Duration;
 
 /**
@@ -9,13 +9,13 @@ import java.time.Duration;
  */
 public final class StartCheck {
 
-    private final Node node;
+    private final Instance node;
     private final Duration liveStartWithin;
     private final long beginNanos;
     private volatile boolean isOver;
 
     /** @param liveStartWithin how long a start waits for a live view */
-    public StartCheck(Node node, Duration liveStartWithin) {
+    public StartCheck(Instance node, Duration liveStartWithin) {
         this.node = node;
         this.liveStartWithin = liveStartWithin;
         this.beginNanos = node.nanoTime();
@@ -27,7 +27,7 @@ public final class StartCheck {
     }
 
     public boolean isReady() {
-        if (!isOver && node.isReady() && (node.nodeHealth().isLive() || hasWaitedLongEnough())) {
+        if (!isOver && node.isReady() && (node.health().isLive() || hasWaitedLongEnough())) {
             isOver = true;
         }
         return isOver && node.reads().beans().isReady();

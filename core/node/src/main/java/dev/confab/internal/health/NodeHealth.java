@@ -2,22 +2,15 @@ package dev.confab.internal.health;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Gossip;
-import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.transport.ConnectedPeers;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.tls.NodeCertificates;
 import dev.confab.internal.local.LocalState;
-import dev.confab.internal.local.NodeOptions;
-import dev.confab.internal.local.Readiness;
 import dev.confab.internal.raft.Ledger;
-import dev.confab.internal.supervision.Supervisor;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.OtherMembers;
 import dev.confab.internal.voters.VoterLifecycle;
-import dev.confab.internal.write.RecentView.Age;
 import dev.confab.runtime.Connection;
-import dev.confab.runtime.ConnectionListener;
-import dev.confab.watch.Subscription;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,16 +21,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** How a node stands to its cluster, and how old what it shows is. Thread-safe, but for what belongs to the node loop. */
-public final class NodeHealth implements Steppable {
+public final class NodeHealth extends Health {
 
-    private final NodeOptions options;
-    private final Supervisor supervisor;
-    private final LocalState local;
     private final Gossip gossip;
     private final VoterLifecycle voterLifecycle;
-    private final Readiness readiness;
-    private final ConnectionMonitor connection;
-    private final ViewFreshness viewFreshness;
     private final OtherMembers others;
     private final SeedContacts contacts;
     private final Transport transport;
@@ -54,15 +41,15 @@ public final class NodeHealth implements Steppable {
             ConnectionMonitor connection,
             SeedContacts contacts,
             LeaderReachability leader) {
-        this.options = context.options();
-        this.supervisor = context.threads().supervisor();
-        this.local = local;
+        super(
+                context.options(),
+                context.threads().supervisor(),
+                local,
+                context.readiness(),
+                connection,
+                context.gossip().viewAge()::nanos);
         this.gossip = context.gossip();
         this.voterLifecycle = voterLifecycle;
-        this.readiness = context.readiness();
-        this.connection = connection;
-        this.viewFreshness =
-                new ViewFreshness(local.replica(), ageOfView(), local.view()::isShowingBundle, System::nanoTime);
         this.others = new OtherMembers(options.node());
         this.contacts = contacts;
         this.leader = leader;
@@ -80,30 +67,6 @@ public final class NodeHealth implements Steppable {
                 () -> voterLifecycle.notice().isPresent(),
                 Clock.systemUTC(),
                 System::nanoTime);
-    }
-
-    /** Only a node that decrypts shows less than its replica has. */
-    private Age ageOfView() {
-        Age ofReplica = gossip.viewAge()::nanos;
-        return options.keyring().isEmpty()
-                ? ofReplica
-                : new ShownAge(
-                        ofReplica,
-                        () -> local.replica().state().head(),
-                        () -> local.view().position().head());
-    }
-
-    /**
-     * How old the view is at most that is read after this call; absent where nobody confirmed a view of the present epoch in
-     * this process.
-     */
-    public Optional<Duration> viewAge() {
-        return viewFreshness.age();
-    }
-
-    /** Blocks until the view is no older than that, but no longer than {@code atMost}. */
-    public void awaitViewAge(Duration bound, Duration atMost) {
-        viewFreshness.await(bound, atMost);
     }
 
     /**
@@ -177,66 +140,27 @@ public final class NodeHealth implements Steppable {
         return leader.problem().isPresent();
     }
 
-    /** How this node stands to its cluster. The loop keeps that state, so it counts only while the node works. */
-    public Connection connection() {
-        Connection last = connection.now();
-        return last == Connection.READY && isImpaired() ? Connection.DEGRADED : last;
-    }
-
-    /** Whether this node is healing after an {@code Error}, has a stalled thread, or has failed for good. */
-    public boolean isImpaired() {
-        return !supervisor.isWell() || readiness.hasFailed();
-    }
-
     /** Whether a restart might lose values: this node's ledger is in memory, or its disk fails. */
     public boolean mayHaveOnlyCopy() {
         return options.dataDirectory() == null ? voterLifecycle.ledger() != null : isDiskFailing();
     }
 
-    /** Whether something went wrong for good. */
-    public boolean hasFailed() {
-        return readiness.hasFailed() || supervisor.loss().isPresent();
-    }
-
-    /** Whether the copy on disk, or the log of a voter, could not be written last time. */
+    @Override
     public boolean isDiskFailing() {
         return local.failure().isPresent() || voterLifecycle.diskFailure().isPresent();
-    }
-
-    /** Tells that listener of each change of {@link #connection} from now on. */
-    public Subscription listenToConnection(ConnectionListener listener) {
-        return connection.listen(listener);
     }
 
     /** On the loop. */
     @Override
     public void onTick() {
-        if (!supervisor.isWell() && !readiness.hasFailed()) {
-            supervisor.loss().ifPresent(readiness::fail);
-        }
         leader.onTick();
-        connection.onTick(this::facts);
+        super.onTick();
         staleView.onTick();
         certificateProblems.onTick();
     }
 
-    /** Before the view is too old to be live nothing changes by itself. */
     @Override
-    public long nanosUntilDue() {
-        long untilOld = viewAge()
-                .map(age -> options.liveWithin().minus(age))
-                .filter(left -> !left.isNegative())
-                .map(left -> left.toNanos() + 1)
-                .orElse(NEVER);
-        return Math.min(untilOld, connection.nanosUntilDue());
-    }
-
-    public void close() {
-        viewFreshness.close();
-        connection.close();
-    }
-
-    private ConnectionStates.Facts facts(boolean hearsOthers) {
+    ConnectionStates.Facts facts(boolean hearsOthers) {
         return new ConnectionStates.Facts(
                 readiness.isReady(),
                 isLive(),
@@ -248,11 +172,6 @@ public final class NodeHealth implements Steppable {
     private List<PeerId> voting() {
         Ledger own = voterLifecycle.ledger();
         return own == null ? List.of() : own.voters().votingNodes();
-    }
-
-    /** Whether the view is at most {@code liveWithin} old. */
-    public boolean isLive() {
-        return viewAge().filter(age -> age.compareTo(options.liveWithin()) <= 0).isPresent();
     }
 
     /** A pod that has joined a cluster without a leader may not be ready, and must say what to do as well. */

@@ -56,6 +56,22 @@ public final class LocalState {
             Identity unkept,
             NodeThreads threads,
             Runnable onKnown) {
+        this(options, directory, unkept, threads, onKnown, State.EMPTY);
+    }
+
+    /** For a client, whose replica begins with that state and is kept nowhere. */
+    public static LocalState over(State first, NodeOptions options, NodeThreads threads) {
+        return new LocalState(
+                options, null, Identity.fresh(options.cluster(), options.node(), 0), threads, () -> {}, first);
+    }
+
+    private LocalState(
+            NodeOptions options,
+            @Nullable DataDirectory directory,
+            Identity unkept,
+            NodeThreads threads,
+            Runnable onKnown,
+            State withoutDirectory) {
         this.options = options;
         this.directory = directory;
         this.deletedFiles = new DeletedFiles(options.node());
@@ -64,7 +80,7 @@ public final class LocalState {
                 ? null
                 : DiskCopy.in(options.node(), directory.path(), disk, DiskCopy.INTERVAL, System::nanoTime);
         State copy = diskCopy == null
-                ? State.EMPTY
+                ? withoutDirectory
                 : diskCopy.load(
                         state -> ClusterBinding.isForeign(directory.identity().clusterId(), state));
         State first = directory == null ? copy : History.follow(copy, history(directory), options.node());

@@ -47,6 +47,7 @@ public final class NodeThreads {
     private final SupervisedPool checks;
     private final SupervisedPool unsealing;
     private final SupervisedPool backups;
+    private final SupervisedPool requests;
     private final Watchdog watchdog;
     private final CallbackThreads callbacks;
     private final CallbackQueue futures;
@@ -67,6 +68,7 @@ public final class NodeThreads {
         this.checks = pool("checks", 1).whileUsed();
         this.unsealing = pool("unseal", 1).whileUsed();
         this.backups = pool("backups", 2).whileUsed();
+        this.requests = pool("requests", 3).whileUsed();
         this.callbacks = new CallbackThreads(node.name(), this::alarm, System::nanoTime, supervisor);
         this.futures = callbacks.queue("futures", "what depends on a future", 1);
         this.nestedFutures = callbacks.queue("futures", "what depends on a future", 1);
@@ -139,6 +141,11 @@ public final class NodeThreads {
     /** Two threads for the directory of the backups. They may hang, so the end does not wait for them; later tasks are dropped. */
     public Executor backups() {
         return backups;
+    }
+
+    /** Runs a request of a client after that delay, on one of three threads. The end does not wait for it. Returns false after the end. */
+    public boolean request(Runnable task, Duration delay) {
+        return requests.offer(task, delay);
     }
 
     /** Listeners run here, unless they bring an executor. What is given after the end is dropped. */
@@ -233,6 +240,7 @@ public final class NodeThreads {
         checks.end();
         unsealing.end();
         backups.end();
+        requests.end();
         watchdog.end();
         hasEnded(disk.awaitEnd(untilNanos), "disk");
         hasEnded(checks.awaitEnd(untilNanos), "checks");

@@ -105,8 +105,13 @@ public final class Readiness {
 
     /** @param fallback what is shown until then; null where there is nothing, and being late is an error */
     public void await(Duration atMost, @Nullable String fallback) {
+        await(atMost, System.nanoTime(), fallback);
+    }
+
+    /** As the other, for a wait that began at that {@link System#nanoTime}. */
+    public void await(Duration atMost, long beginNanos, @Nullable String fallback) {
         try {
-            first.get(atMost.toNanos(), TimeUnit.NANOSECONDS);
+            first.get(atMost.toNanos() - (System.nanoTime() - beginNanos), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while node " + node + " was not ready", e);

@@ -8,5 +8,5 @@ public interface MetricsAccess {
 
     ApiAccess<MetricsAccess> METRICS = ApiAccess.to(ConfabMetrics.class);
 
-    ConfabMetrics of(Node node);
+    ConfabMetrics of(Instance instance);
 }

@@ -1,20 +1,13 @@
 package dev.confab.internal.node;
 
-import dev.confab.access.AccessMode;
 import dev.confab.internal.gossip.Steppable;
-import dev.confab.internal.health.NodeHealth;
 import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.layers.SimilarNames;
-import dev.confab.internal.permissions.Permissions;
 import dev.confab.internal.replica.LayeredView;
+import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.State;
-import dev.confab.internal.state.SystemNamespaces;
-import dev.confab.internal.state.access.Caller;
-import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.NameList;
-import dev.confab.internal.voters.NodeContext;
-import dev.confab.internal.write.Writer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -27,7 +20,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.LongSupplier;
 
 /**
  * Finds the layers of this node's applications that never had a key, and so may be mistyped. Each gets one warning, and an added layer
@@ -46,16 +38,29 @@ public final class MissingLayers implements Steppable {
 
     private static final Log LOG = Log.of(MissingLayers.class);
 
-    private final NodeContext context;
-    private final NodeHealth health;
-    private final Permissions permissions;
-    private final Writer writer;
-    private final LongSupplier nanoTime;
-    private final long startNanos;
+    private final Instance instance;
+    private final Replica replica;
+    private final Cluster cluster;
     private final Map<LayeredView, List<String>> addedLayers = Collections.synchronizedMap(new WeakHashMap<>());
     private final Set<String> suspected = new HashSet<>(); // guarded by itself
     private final Queue<Suspect> unchecked = new ConcurrentLinkedQueue<>();
-    private volatile boolean hasSynced;
+
+    /** What a node or a client knows of the cluster's namespaces. Thread-safe. */
+    public interface Cluster {
+
+        boolean isInMemory();
+
+        /** Whether the replica has what was written before this process started. */
+        boolean isConfirmed();
+
+        /** Blocks for that time at most, and throws nothing. */
+        void awaitConfirmation(Duration atMost);
+
+        boolean hasNoValues(State state);
+
+        /** The namespaces that the log may suggest. */
+        List<String> readableNames(State state);
+    }
 
     /** A name among those layers, the first of which is the application's namespace. */
     private record Suspect(String name, List<String> layers) {
@@ -72,21 +77,17 @@ public final class MissingLayers implements Steppable {
         }
     }
 
-    MissingLayers(
-            NodeContext context, NodeHealth health, Permissions permissions, Writer writer, LongSupplier nanoTime) {
-        this.context = context;
-        this.health = health;
-        this.permissions = permissions;
-        this.writer = writer;
-        this.nanoTime = nanoTime;
-        this.startNanos = nanoTime.getAsLong();
+    public MissingLayers(Instance instance, Replica replica, Cluster cluster) {
+        this.instance = instance;
+        this.replica = replica;
+        this.cluster = cluster;
     }
 
     /** Checks the added layers of that view, for as long as somebody refers to it. */
     public void checkAdded(LayeredView view) {
         List<String> layers = view.layers().namespaces();
         List<String> added = LayerList.added(layers);
-        if (!added.isEmpty() && !isInMemory()) {
+        if (!added.isEmpty() && !cluster.isInMemory()) {
             addedLayers.put(view, added);
             added.forEach(name -> check(new Suspect(name, layers)));
         }
@@ -94,17 +95,13 @@ public final class MissingLayers implements Steppable {
 
     /** Checks the first of an application's layers, once. */
     public void checkNamespace(List<String> layers) {
-        if (!isInMemory()) {
+        if (!cluster.isInMemory()) {
             check(new Suspect(layers.get(0), layers));
         }
     }
 
-    private boolean isInMemory() {
-        return context.options().listen() == null;
-    }
-
     private void check(Suspect suspect) {
-        if (suspect.isMissingIn(context.replica().state())) {
+        if (suspect.isMissingIn(replica.state())) {
             synchronized (suspected) {
                 if (suspected.size() < WARNINGS_MAX && suspected.add(suspect.name())) {
                     unchecked.add(suspect);
@@ -121,14 +118,9 @@ public final class MissingLayers implements Steppable {
      * up to two seconds to ask the leader. If none is known, as in an outage, or none answers, they come later.
      */
     public void awaitWarnings() {
-        unchecked.removeIf(suspect -> !suspect.isMissingIn(context.replica().state()));
-        boolean canAsk =
-                context.readiness().isReady() && context.route().leader().isPresent();
-        if (!unchecked.isEmpty() && canAsk && !isConfirmed()) {
-            writer.sync(SYNC_MAX)
-                    .thenRun(() -> hasSynced = true)
-                    .exceptionally(failure -> null)
-                    .join();
+        unchecked.removeIf(suspect -> !suspect.isMissingIn(replica.state()));
+        if (!unchecked.isEmpty() && instance.isReady() && !cluster.isConfirmed()) {
+            cluster.awaitConfirmation(SYNC_MAX);
         }
         if (isConfirmed()) {
             warn();
@@ -136,11 +128,11 @@ public final class MissingLayers implements Steppable {
     }
 
     /** Names no similar namespace: other tenants may see the problem. */
-    Optional<String> problem() {
+    public Optional<String> problem() {
         if (addedLayers.isEmpty() || !isConfirmed()) {
             return Optional.empty();
         }
-        State state = context.replica().state();
+        State state = replica.state();
         SortedSet<String> missing = new TreeSet<>();
         addedLayers.forEach((view, added) -> missing.addAll(added));
         missing.removeIf(state::hasHadKeys);
@@ -154,12 +146,8 @@ public final class MissingLayers implements Steppable {
                 : "the added layers " + NameList.of(missing) + " never had a key; check their names, or put keys";
     }
 
-    /** Whether the replica has all that was written before this node started. A view that is merely live may be older. */
     private boolean isConfirmed() {
-        boolean isYoungerThanNode = health.viewAge()
-                .filter(age -> age.toNanos() <= nanoTime.getAsLong() - startNanos)
-                .isPresent();
-        return context.readiness().isReady() && (hasSynced || isYoungerThanNode);
+        return instance.isReady() && cluster.isConfirmed();
     }
 
     private boolean isDue() {
@@ -168,7 +156,7 @@ public final class MissingLayers implements Steppable {
 
     private synchronized void warn() {
         for (Suspect suspect = unchecked.poll(); suspect != null; suspect = unchecked.poll()) {
-            State state = context.replica().state();
+            State state = replica.state();
             if (suspect.isMissingIn(state)) {
                 warn(suspect, state);
             }
@@ -176,24 +164,18 @@ public final class MissingLayers implements Steppable {
     }
 
     private void warn(Suspect suspect, State state) {
-        List<String> names = state.namespaceNames().stream()
-                .filter(name -> !SystemNamespaces.isReserved(name))
-                .toList();
-        if (names.isEmpty() && suspect.isNamespace()) {
-            LOG.info("[{}] the cluster has no values yet", context.options().node());
+        if (suspect.isNamespace() && cluster.hasNoValues(state)) {
+            LOG.info("[{}] the cluster has no values yet", instance.name());
             return;
         }
-        Grants grants = Grants.of(state);
-        boolean isEnforced = grants.mode() == AccessMode.ENFORCING;
-        Caller self = permissions.self();
         List<String> similar = SimilarNames.to(
                 suspect.name(),
-                names.stream()
-                        .filter(name -> !suspect.layers().contains(name) && (!isEnforced || grants.mayRead(self, name)))
+                cluster.readableNames(state).stream()
+                        .filter(name -> !suspect.layers().contains(name))
                         .toList());
         LOG.warn(
                 "[{}] the {} {} never had a key{}; check its name, or put one",
-                context.options().node(),
+                instance.name(),
                 suspect.isNamespace() ? "namespace" : "added layer",
                 suspect.name(),
                 similar.isEmpty() ? "" : " (did you mean " + String.join(" or ", similar) + "?)");
@@ -203,7 +185,7 @@ public final class MissingLayers implements Steppable {
     @Override
     public void onTick() {
         if (isDue()) {
-            context.threads().checks().execute(this::warn);
+            instance.threads().checks().execute(this::warn);
         }
     }
 

@@ -4,10 +4,10 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.backup.AwsSdk;
 import dev.confab.internal.backup.Backups;
-import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.transport.ShortLivedThread;
 import dev.confab.internal.gossip.transport.Transport;
+import dev.confab.internal.health.Health;
 import dev.confab.internal.health.LeaderChanges;
 import dev.confab.internal.health.LeaderReachability;
 import dev.confab.internal.health.Liveness;
@@ -35,7 +35,6 @@ import dev.confab.internal.text.Log;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterAdmin;
 import dev.confab.internal.voters.VoterLifecycle;
-import dev.confab.internal.write.ApplicationCalls;
 import dev.confab.internal.write.BackupNotices;
 import dev.confab.internal.write.CheckedWrites;
 import dev.confab.internal.write.LogTimeChecks;
@@ -47,7 +46,6 @@ import dev.confab.model.Token;
 import dev.confab.runtime.NodeReport;
 import dev.confab.settings.Rejection;
 import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -63,16 +61,10 @@ import org.jspecify.annotations.Nullable;
  * One running node: makes its parts, steps them and ends them. Hands them their clocks and random
  * sources; the transport, the ledger and the threads have their own. Thread-safe.
  */
-public final class Node implements AutoCloseable {
+public final class Node extends Instance {
 
     private static final Log log = Log.of(Node.class);
 
-    private final NodeOptions options;
-    private final Clock clock = Clock.systemUTC();
-    private final NodeThreads threads;
-    private final LocalState local;
-    private final ReadPath reads;
-    private final ApplicationCalls calls;
     private final Networking network;
     private final Readiness readiness;
     private final NodeContext context;
@@ -96,22 +88,16 @@ public final class Node implements AutoCloseable {
     private boolean isClosed;
 
     /** Parts that need a later one get it through a future, which is complete before the node hears anybody. */
-    private Node(NodeOptions options, NodeThreads threads, @Nullable DataDirectory directory, boolean isObserver) {
+    private Node(
+            NodeOptions options,
+            NodeThreads threads,
+            LocalState local,
+            CompletableFuture<Transport> transport,
+            boolean isObserver) {
+        super(options, threads, local);
         PeerId name = options.node();
         Random random = new SecureRandom();
-        CompletableFuture<Transport> transport = new CompletableFuture<>();
         CompletableFuture<VoterLifecycle> voting = new CompletableFuture<>();
-        Identity unkept =
-                Identity.fresh(options.cluster(), name, random.nextLong()).withIncarnation(clock.millis());
-        this.options = options;
-        this.threads = threads;
-        this.local = new LocalState(options, directory, unkept, threads, () -> {
-            if (transport.isDone()) { // else the cluster is known from the disk, and the first greeting names it
-                transport.join().greetAgain();
-            }
-        });
-        this.reads = new ReadPath(name.name(), local, threads);
-        this.calls = new ApplicationCalls(threads);
         this.network = new Networking(options, local, threads, random, voting::join);
         transport.complete(network.transport);
         // An observer collects the history for a recovery or a backup.
@@ -136,7 +122,10 @@ public final class Node implements AutoCloseable {
                 network.contacts,
                 new LeaderReachability(context, cluster::isVoter, cluster::leader, writing.writer, System::nanoTime));
         this.liveness = new Liveness(threads.supervisor(), nodeHealth::mayHaveOnlyCopy, random, System::nanoTime);
-        this.missingLayers = new MissingLayers(context, nodeHealth, permissions, writing.writer, System::nanoTime);
+        this.missingLayers = new MissingLayers(
+                this,
+                local.replica(),
+                new KnownLayers(context, nodeHealth, permissions, writing.writer, System::nanoTime));
         this.problems = new NodeProblems(
                 context,
                 local,
@@ -239,7 +228,9 @@ public final class Node implements AutoCloseable {
                             options.node(),
                             new SecureRandom().nextLong(),
                             System.currentTimeMillis());
-            Node node = new Node(options, threads, directory, isObserver);
+            CompletableFuture<Transport> transport = new CompletableFuture<>();
+            LocalState local = localState(options, threads, directory, transport);
+            Node node = new Node(options, threads, local, transport, isObserver);
             node.open(hasBeans);
             return node;
         } catch (RuntimeException | Error e) {
@@ -251,23 +242,37 @@ public final class Node implements AutoCloseable {
         }
     }
 
+    private static LocalState localState(
+            NodeOptions options,
+            NodeThreads threads,
+            @Nullable DataDirectory directory,
+            CompletableFuture<Transport> transport) {
+        Identity unkept = Identity.fresh(options.cluster(), options.node(), new SecureRandom().nextLong())
+                .withIncarnation(System.currentTimeMillis());
+        return new LocalState(options, directory, unkept, threads, () -> {
+            if (transport.isDone()) { // else the cluster is known from the disk, and the first greeting names it
+                transport.join().greetAgain();
+            }
+        });
+    }
+
+    @Override
+    public Node node() {
+        return this;
+    }
+
+    @Override
+    public Optional<Node> asNode() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public void requireHeld(String namespace) {
+        // a node holds all
+    }
+
     public Replica replica() {
         return local.replica();
-    }
-
-    /** What the application reads. */
-    public ReadPath reads() {
-        return reads;
-    }
-
-    /** Runs a task after that time, on a thread that must not run code of the application. */
-    public SerialExecutor.Timer later(Duration delay, Runnable task) {
-        return threads.later(delay, () -> threads.checks().execute(task));
-    }
-
-    /** How the application gets the results of what it asks for. */
-    public ApplicationCalls calls() {
-        return calls;
     }
 
     /** How this node stands to its cluster, and how old what it shows is. */
@@ -275,17 +280,14 @@ public final class Node implements AutoCloseable {
         return nodeHealth;
     }
 
+    @Override
+    public Health health() {
+        return nodeHealth;
+    }
+
+    @Override
     public Liveness liveness() {
         return liveness;
-    }
-
-    public NodeThreads threads() {
-        return threads;
-    }
-
-    /** The name that all nodes of the cluster are started with. */
-    public String clusterName() {
-        return options.cluster();
     }
 
     /** How often another node led than before. */
@@ -352,10 +354,12 @@ public final class Node implements AutoCloseable {
         return rolloutAborts.count();
     }
 
+    @Override
     public OverrideLog overrideLog() {
         return overrideLog;
     }
 
+    @Override
     public MissingLayers missingLayers() {
         return missingLayers;
     }
@@ -384,11 +388,12 @@ public final class Node implements AutoCloseable {
         return network.transport.rejections();
     }
 
+    @Override
     public boolean isReady() {
         return readiness.isReady();
     }
 
-    /** What it waits for while it is not ready. */
+    @Override
     public String waitsFor() {
         return readiness.waiting();
     }
@@ -401,20 +406,19 @@ public final class Node implements AutoCloseable {
         return problems.ofThisNode();
     }
 
-    /** What an operator has to act on: a {@link #failure}, else a problem with the cluster. */
+    @Override
     public Optional<String> problem() {
         return problems.any();
     }
 
-    /** Blocks until there is a configuration to serve; see {@code Confab.awaitReady}. */
+    @Override
     public void awaitReady(Duration atMost) {
         readiness.await(atMost, local.view().hasBundle() ? "its bundle" : null);
     }
 
-    /** How long ago that was by this machine's wall clock, for those who say so; zero where it is to come. */
-    public Duration wallTimeSince(Instant time) {
-        Duration elapsed = Duration.between(time, clock.instant());
-        return elapsed.isNegative() ? Duration.ZERO : elapsed;
+    @Override
+    public void awaitLiveStart(Duration liveMax, Duration atMost) {
+        nodeHealth.awaitLiveStart(liveMax, atMost, within -> write(name().name(), "", new Command.Sync(), within));
     }
 
     /** The revision at a time that somebody read from a clock; see {@link LogTimeChecks#revisionAt}. */
@@ -423,21 +427,12 @@ public final class Node implements AutoCloseable {
                 replica().state().time(), time, clock.instant(), at -> history().revisionAt(namespace, at));
     }
 
-    /** A clock that never goes back, for parts that are stepped from outside this one. */
-    public long nanoTime() {
-        return System.nanoTime();
-    }
-
-    /** Blocks until the listeners were told of all that was written before; see {@code Confab.awaitListeners}. */
+    @Override
     public void awaitListeners(Duration atMost) {
         writing.listenerWaits.await(atMost);
     }
 
-    /**
-     * Waits until the view has come to that place.
-     *
-     * @throws IllegalArgumentException where it is another cluster's
-     */
+    @Override
     public CompletableFuture<Long> awaitAtLeast(Token token, Duration atMost) {
         return writing.tokens.await(token, atMost);
     }

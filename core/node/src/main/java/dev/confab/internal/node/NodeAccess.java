@@ -10,5 +10,10 @@ public interface NodeAccess {
     /** As {@code Confab.start(options)}, but the application counts as starting until its bean container says otherwise. */
     Object startForBeans(Object options);
 
-    Node node(Object confab);
+    Instance instance(Object confab);
+
+    /** @throws UnsupportedOperationException on a client */
+    default Node node(Object confab) {
+        return instance(confab).node();
+    }
 }

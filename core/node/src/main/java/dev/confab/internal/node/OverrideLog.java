@@ -28,7 +28,7 @@ public final class OverrideLog {
     private final Executor executor;
     private final Set<Layers> known = new HashSet<>(); // guarded by this
 
-    OverrideLog(ReadPath reads, Readiness readiness, Executor executor) {
+    public OverrideLog(ReadPath reads, Readiness readiness, Executor executor) {
         this.reads = reads;
         this.readiness = readiness;
         this.executor = executor;

@@ -3,6 +3,7 @@ package dev.confab.internal.node;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.replica.Replica;
+import dev.confab.internal.state.Command;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.write.BackupNotices;
 import dev.confab.internal.write.CatchUp;
@@ -11,8 +12,10 @@ import dev.confab.internal.write.CommandSender;
 import dev.confab.internal.write.ListenerWaits;
 import dev.confab.internal.write.NodeChecks;
 import dev.confab.internal.write.RecentView;
+import dev.confab.internal.write.Requester;
 import dev.confab.internal.write.TokenBarrier;
 import dev.confab.internal.write.Writer;
+import dev.confab.model.Outcome;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
@@ -47,7 +50,12 @@ final class Writing {
         NodeChecks checks = new NodeChecks(context.options().keyring(), context.clock());
         this.checked = new CheckedWrites(writer, replica, checks, view, threads, System::nanoTime);
         this.tokens = new TokenBarrier(replica, catchUp, threads, shown);
-        this.listenerWaits = new ListenerWaits(context.options().node().name(), checked, reads);
+        String name = context.options().node().name();
+        this.listenerWaits = new ListenerWaits(
+                name,
+                atMost -> checked.write(new Requester(name, ""), new Command.Sync(), atMost)
+                        .thenApply(Outcome::revision),
+                reads);
     }
 
     /** Fails the writes that are not decided, and takes no more. */

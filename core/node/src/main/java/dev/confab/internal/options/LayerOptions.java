@@ -37,7 +37,7 @@ public record LayerOptions(List<String> path, List<String> layers) {
     public LayeredMap open(Confab confab) {
         LayeredMap usual = confab.layered(path.toArray(String[]::new));
         LayeredMap all = layers.isEmpty() ? usual : usual.withLayers(layers);
-        NodeAccess.CONFAB.get().node(confab).missingLayers().checkNamespace(all.namespaces());
+        NodeAccess.CONFAB.get().instance(confab).missingLayers().checkNamespace(all.namespaces());
         return all;
     }
 }

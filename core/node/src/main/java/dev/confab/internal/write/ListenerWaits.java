@@ -1,7 +1,6 @@
 package dev.confab.internal.write;
 
 import dev.confab.internal.local.ReadPath;
-import dev.confab.internal.state.Command;
 import dev.confab.model.ClosedException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -11,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Waits until the listeners of a node were told of all that was written. Thread-safe. */
 public final class ListenerWaits {
@@ -18,13 +18,14 @@ public final class ListenerWaits {
     private static final int NAMED_MAX = 3;
 
     private final String node;
-    private final CheckedWrites writes;
+    private final Function<Duration, CompletableFuture<Long>> sync;
     private final ReadPath reads;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    public ListenerWaits(String node, CheckedWrites writes, ReadPath reads) {
+    /** @param sync completes with the latest revision once that is shown, or fails within the given time */
+    public ListenerWaits(String node, Function<Duration, CompletableFuture<Long>> sync, ReadPath reads) {
         this.node = node;
-        this.writes = writes;
+        this.sync = sync;
         this.reads = reads;
     }
 
@@ -33,8 +34,7 @@ public final class ListenerWaits {
         long untilNanos = System.nanoTime() + atMost.toNanos();
         Map<CompletableFuture<Void>, Object> listeners = new LinkedHashMap<>();
         try {
-            long revision = get(writes.write(new Requester(node, ""), new Command.Sync(), atMost), untilNanos)
-                    .revision();
+            long revision = get(sync.apply(atMost), untilNanos);
             reads.toldUpTo(revision, (listener, told) -> listeners.put(told, listener));
             CompletableFuture<Void> all =
                     CompletableFuture.allOf(listeners.keySet().toArray(CompletableFuture<?>[]::new));

@@ -76,7 +76,7 @@ final class Application implements BeanContainer {
 
     /** @param buildDefaults see {@link FixedKeys} */
     Application(Confab confab, LayeredMap layers, Sources sources, Map<String, String> buildDefaults) {
-        ReadPath reads = NodeAccess.CONFAB.get().node(confab).reads();
+        ReadPath reads = NodeAccess.CONFAB.get().instance(confab).reads();
         this.confab = confab;
         this.layers = layers;
         this.view = reads.views().of(new Layers(List.of(), layers.namespaces()));

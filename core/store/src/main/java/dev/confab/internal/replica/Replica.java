@@ -151,6 +151,16 @@ public final class Replica implements ReplicaView {
      * @return whether it did; if not, nothing has changed
      */
     public boolean jump(State newer) {
+        Head before = state.head();
+        boolean hasJumped = advance(newer);
+        if (hasJumped) {
+            log.info("[{}] takes a snapshot at {} in place of {}", node, newer.head(), before);
+        }
+        return hasJumped;
+    }
+
+    /** As {@link #jump}, without a line in the log: for a client, all of whose steps are jumps. */
+    public boolean advance(State newer) {
         requireNotTelling();
         State before = state;
         if (clashes(newer.head(), before.head())) {
@@ -164,7 +174,6 @@ public final class Replica implements ReplicaView {
             refused = newer.head().epoch();
             return false;
         }
-        log.info("[{}] takes a snapshot at {} in place of {}", node, newer.head(), before.head());
         recent.reset(newer.head());
         clash = null;
         publish(null, newer);

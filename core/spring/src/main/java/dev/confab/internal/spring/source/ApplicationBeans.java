@@ -2,7 +2,7 @@ package dev.confab.internal.spring.source;
 
 import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.local.BeanContainer;
-import dev.confab.internal.node.Node;
+import dev.confab.internal.node.Instance;
 import dev.confab.internal.replica.Hider;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
@@ -34,7 +34,7 @@ public final class ApplicationBeans implements BeanContainer {
     /** The end of an update begins those of the beans that compute values from it. Later writes must not prolong a wait for ever. */
     private static final int UPDATE_ROUNDS = 8;
 
-    private final Node node;
+    private final Instance node;
     private final LayeredView view;
     private final Subscription registration;
     private final Map<Object, CompletableFuture<Void>> updates = new ConcurrentHashMap<>();
@@ -58,7 +58,7 @@ public final class ApplicationBeans implements BeanContainer {
         }
     }
 
-    public ApplicationBeans(Node node, List<String> namespaces) {
+    public ApplicationBeans(Instance node, List<String> namespaces) {
         this.node = node;
         this.view = node.reads().views().of(new Layers(List.of(), namespaces));
         this.registration = node.reads().beans().add(this);

@@ -122,8 +122,8 @@ public final class RunningNode {
     private static RunningNode hold(NodeMode mode, Lease lease, LayerOptions options, Environment environment) {
         ApplicationBeans beans = null;
         try {
-            LayeredMap layers = options.open(lease.confab());
-            beans = new ApplicationBeans(NodeAccess.CONFAB.get().node(lease.confab()), layers.namespaces());
+            LayeredMap layers = options.open(confab);
+            beans = new ApplicationBeans(NodeAccess.CONFAB.get().instance(confab), layers.namespaces());
             boolean isExact = Binder.get(environment)
                     .bind(ValueSyntax.EXACT_VALUES, Boolean.class)
                     .orElse(false);

@@ -42,7 +42,7 @@ final class ShutdownHandler {
     }
 
     private void closeIfStarting() {
-        if (!NodeAccess.CONFAB.get().node(confab).reads().beans().isStarted()) {
+        if (!NodeAccess.CONFAB.get().instance(confab).reads().beans().isStarted()) {
             confab.close();
         }
     }

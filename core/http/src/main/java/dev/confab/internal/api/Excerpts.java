@@ -1,0 +1,68 @@
+package dev.confab.internal.api;
+
+import dev.confab.internal.http.Response;
+import dev.confab.internal.layers.Excerpt;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.codec.StateCodec;
+import dev.confab.model.Token;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Serves a client: one state, cut down to those of its layers that have changed after its position. */
+final class Excerpts implements Poll {
+
+    private final Call call;
+    private final long arrivedNanos;
+    private final Token after;
+    private final List<String> layers;
+    private final Excerpt excerpt;
+
+    Excerpts(Call call) {
+        this.call = call;
+        this.arrivedNanos = call.node().nanoTime();
+        this.after = call.query().position("after").orElse(Token.NOWHERE);
+        this.layers = LayerReads.layers(call).namespaces();
+        this.excerpt = new Excerpt(layers);
+    }
+
+    @Override
+    public List<String> namespaces() {
+        return layers;
+    }
+
+    @Override
+    public @Nullable Response poll(boolean isLast) {
+        long heldNanos = call.node().nanoTime() - arrivedNanos;
+        Optional<Duration> age = call.node().health().viewAge();
+        call.refresh(); // the age holds for what is read after it
+        layers.forEach(call::requireReadable); // also empty ones, or their first key would cut running clients off
+        requireServing();
+        long known = call.isOfThisEpoch(after) ? after.revision() : 0;
+        if (!isLast && known > 0 && !excerpt.hasChanged(call.state(), known)) {
+            return null;
+        }
+        Response answer = call.shared(Excerpt.CONTENT_TYPE, call.position(), () -> encode(known));
+        return age.map(old -> TimeUnit.NANOSECONDS.toMillis(heldNanos - old.toNanos()) - 1)
+                .map(asOfMillis -> answer.with(Excerpt.AS_OF, Long.toString(asOfMillis)))
+                .orElse(answer);
+    }
+
+    /** Old values are better than none for a client without any. */
+    private void requireServing() {
+        if (!call.node().isReady()
+                || (after.revision() > 0 && !call.node().health().isLive())) {
+            throw new Problem(
+                    Problem.Type.UNAVAILABLE,
+                    "no leader confirms the values of this node; run confab status to see what its cluster lacks");
+        }
+    }
+
+    private byte[] encode(long known) {
+        State parts = excerpt.cut(call.state(), known);
+        call.reserve(StateCodec.length(parts));
+        return StateCodec.encode(parts);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.confab;
+
+import dev.confab.access.Credential;
+import dev.confab.internal.client.ClientChecks;
+import dev.confab.internal.client.ClientSettings;
+import dev.confab.internal.layers.LayerList;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes an application a client: it opens no port, never votes, only reads, and holds only its layers. Any node with the HTTP API serves
+ * it. Give this to {@link ConfabOptions.Builder#client}. Immutable.
+ */
+public final class ClientOptions {
+
+    private final URI url;
+    private final List<String> layers;
+    private final @Nullable Credential credential;
+    private final @Nullable Path authority;
+
+    private ClientOptions(URI url, List<String> layers, @Nullable Credential credential, @Nullable Path authority) {
+        this.url = url;
+        this.layers = layers;
+        this.credential = credential;
+        this.authority = authority;
+    }
+
+    /**
+     * Returns the options of a client that holds that namespace, its parents and {@code global}. It still needs a token.
+     *
+     * @param url of the HTTP API, like {@code https://config.acme.example}. Beyond this machine, {@code http://} needs {@link
+     *     ConfabOptions.Builder#insecure}
+     * @param namespace like {@code prod/orders}
+     * @throws IllegalArgumentException if one of them is malformed
+     */
+    public static ClientOptions of(String url, String namespace) {
+        List<String> layers = LayerList.require("the namespace", namespace, LayerList.usual(namespace));
+        return new ClientOptions(ClientChecks.url(url), layers, null, null);
+    }
+
+    /** The whole list of the layers to hold, highest first, as for {@link LayeredMap#withLayers(List)}. */
+    public ClientOptions layers(String... namespaces) {
+        return layers(List.of(namespaces));
+    }
+
+    /** As {@link #layers(String...)}. */
+    public ClientOptions layers(List<String> namespaces) {
+        return new ClientOptions(
+                url, LayerList.require("the list of layers", layers.get(0), namespaces), credential, authority);
+    }
+
+    /** Reads the token from that file for each request, so that it can be replaced: a token of the HTTP API, or a JSON Web Token. */
+    public ClientOptions tokenFile(Path file) {
+        return token(ClientChecks.tokenIn(Objects.requireNonNull(file, "file")));
+    }
+
+    /** Asks that credential for the token of each request, on a thread of the client. */
+    public ClientOptions token(Credential value) {
+        return new ClientOptions(url, layers, Objects.requireNonNull(value, "value"), authority);
+    }
+
+    /** Trusts only the certificates in that PEM file for the URL. Default: those that the JVM trusts. */
+    public ClientOptions authority(Path file) {
+        return new ClientOptions(url, layers, credential, Objects.requireNonNull(file, "file"));
+    }
+
+    ClientSettings settings() {
+        if (credential == null) {
+            throw ClientChecks.noToken();
+        }
+        return new ClientSettings(url, credential, layers, authority);
+    }
+
+    @Override
+    public String toString() {
+        return "ClientOptions[" + url + ", " + String.join(",", layers) + "]";
+    }
+}

@@ -1,0 +1,247 @@
+package dev.confab.internal.client;
+
+import dev.confab.internal.health.ClientHealth;
+import dev.confab.internal.health.Health;
+import dev.confab.internal.health.Liveness;
+import dev.confab.internal.local.LocalState;
+import dev.confab.internal.local.NodeOptions;
+import dev.confab.internal.local.NodeThreads;
+import dev.confab.internal.local.PeerRejections;
+import dev.confab.internal.local.Readiness;
+import dev.confab.internal.node.Instance;
+import dev.confab.internal.node.MissingLayers;
+import dev.confab.internal.node.Node;
+import dev.confab.internal.node.OverrideLog;
+import dev.confab.internal.settings.LinkedRecords;
+import dev.confab.internal.state.State;
+import dev.confab.internal.text.Log;
+import dev.confab.internal.write.ListenerWaits;
+import dev.confab.internal.write.TokenBarrier;
+import dev.confab.model.ClosedException;
+import dev.confab.model.Token;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+/**
+ * An application that reads its layers through the HTTP API of a node. It has a node's replica and all that reads from it, but the
+ * replica holds an excerpt, which the {@link Poller} advances. It opens no port, and has nothing of gossip or Raft. Thread-safe.
+ */
+public final class Client extends Instance {
+
+    private static final Log LOG = Log.of(Client.class);
+
+    private final List<String> layers;
+    private final Upstream upstream;
+    private final Optional<ExcerptFile> file;
+    private final Readiness readiness;
+    private final Poller poller;
+    private final ClientStart start;
+    private final ClientHealth health;
+    private final ContactProblem contact;
+    private final Liveness liveness;
+    private final MissingLayers missingLayers;
+    private final OverrideLog overrideLog;
+    private final TokenBarrier tokens;
+    private final ListenerWaits listenerWaits;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    private Client(NodeOptions options, ClientSettings settings, NodeThreads threads, Optional<ExcerptFile> file) {
+        super(options, threads, LocalState.over(file.map(ExcerptFile::load).orElse(State.EMPTY), options, threads));
+        this.layers = settings.layers();
+        this.upstream = new Upstream(settings);
+        this.file = file;
+        this.readiness = new Readiness(name().name(), new PeerRejections(System::nanoTime));
+        Fetcher fetcher = new Fetcher(upstream, layers, local, threads, file);
+        this.poller = new Poller(fetcher, threads, options.liveWithin(), new SplittableRandom(), this::afterPoll);
+        this.health = new ClientHealth(
+                options, threads, local, readiness, poller, () -> diskFailure().isPresent());
+        this.contact = new ContactProblem(name(), upstream.url(), poller, health, readiness);
+        this.start = new ClientStart(name(), local, readiness, poller, this::wallTimeSince);
+        this.liveness = new Liveness(threads.supervisor(), () -> false, new SplittableRandom(), System::nanoTime);
+        this.missingLayers = new MissingLayers(this, local.replica(), new ServedLayers(health));
+        this.overrideLog = new OverrideLog(reads, readiness, threads.checks());
+        this.tokens = new TokenBarrier(
+                local.replica(), new CatchUpFetches(fetcher, local.replica(), threads), threads, this::shown);
+        this.listenerWaits = new ListenerWaits(name().name(), atMost -> fetchNow(fetcher), reads);
+    }
+
+    /**
+     * Starts a client. Blocks on the disk, not on the network.
+     *
+     * @param hasBeans whether the application's bean container follows
+     */
+    public static Client start(NodeOptions options, ClientSettings settings, boolean hasBeans) {
+        NodeThreads threads = new NodeThreads(options.node());
+        try {
+            Optional<ExcerptFile> file = Optional.ofNullable(options.dataDirectory())
+                    .map(directory -> new ExcerptFile(options.node(), directory, settings.layers(), threads.disk()));
+            Client client = new Client(options, settings, threads, file);
+            client.open(hasBeans);
+            return client;
+        } catch (RuntimeException | Error e) {
+            threads.end(System.nanoTime() + options.closeWithin().toNanos());
+            throw e;
+        }
+    }
+
+    private void open(boolean hasBeans) {
+        if (hasBeans) {
+            reads.beans().expect();
+        }
+        readiness.waitsFor(contact::waitsFor);
+        threads.step(List.of(health, missingLayers, reads));
+        poller.start();
+        LOG.info("[{}] started as a client of {}, for {}", name(), upstream.url(), String.join(", ", layers));
+    }
+
+    /** On the polling thread. */
+    private void afterPoll() {
+        if (!isClosed.get()) {
+            threads.loop().execute(start::afterPoll);
+            contact.log();
+        }
+    }
+
+    /** Completes when the application can read that revision. On the loop. */
+    private CompletableFuture<Void> shown(long revision) {
+        return local.view().whenShown().thenCompose(done -> {
+            reads.liftBundle();
+            return reads.settings().shown(revision);
+        });
+    }
+
+    /** Returns the revision of the node that answers, once the application can read it. */
+    private CompletableFuture<Long> fetchNow(Fetcher fetcher) {
+        CompletableFuture<Void> fetched = new CompletableFuture<>();
+        Runnable fetch = () -> {
+            try {
+                fetcher.fetch(Duration.ZERO);
+                fetched.complete(null);
+            } catch (RequestFailure e) {
+                fetched.completeExceptionally(e);
+            }
+        };
+        if (!threads.request(fetch, Duration.ZERO)) {
+            fetched.completeExceptionally(closed());
+        }
+        return fetched.thenComposeAsync(
+                done -> {
+                    long revision = local.replica().state().revision();
+                    return shown(revision).thenApply(shown -> revision);
+                },
+                threads.loop());
+    }
+
+    @Override
+    public Node node() {
+        throw new UnsupportedOperationException(name() + " is a client of " + upstream.url()
+                + ", and only reads the present values of its layers. Writes, the history, rollouts and administration"
+                + " need a node, the command line or the HTTP API");
+    }
+
+    @Override
+    public Optional<Node> asNode() {
+        return Optional.empty();
+    }
+
+    @Override
+    public void requireHeld(String namespace) {
+        if (!layers.contains(namespace)) {
+            throw new IllegalArgumentException("a client holds only its layers " + String.join(", ", layers)
+                    + ", and not " + namespace + "; add that to its list of layers");
+        }
+    }
+
+    @Override
+    public Health health() {
+        return health;
+    }
+
+    @Override
+    public Liveness liveness() {
+        return liveness;
+    }
+
+    @Override
+    public OverrideLog overrideLog() {
+        return overrideLog;
+    }
+
+    @Override
+    public MissingLayers missingLayers() {
+        return missingLayers;
+    }
+
+    @Override
+    public boolean isReady() {
+        return readiness.isReady();
+    }
+
+    @Override
+    public String waitsFor() {
+        return readiness.waiting();
+    }
+
+    @Override
+    public Optional<String> problem() {
+        Optional<String> own =
+                readiness.failure().or(threads.supervisor()::problem).or(threads::blocked);
+        return Stream.of(own, contact.text(), diskFailure(), local.view().problem(), missingLayers.problem())
+                .flatMap(Optional::stream)
+                .reduce((first, next) -> first + "; " + next);
+    }
+
+    private Optional<String> diskFailure() {
+        return file.flatMap(ExcerptFile::failure);
+    }
+
+    @Override
+    public void awaitReady(Duration atMost) {
+        start.awaitReady(atMost);
+    }
+
+    @Override
+    public void awaitLiveStart(Duration liveMax, Duration atMost) {
+        start.awaitLive(liveMax, atMost);
+    }
+
+    @Override
+    public void awaitListeners(Duration atMost) {
+        listenerWaits.await(atMost);
+    }
+
+    @Override
+    public CompletableFuture<Long> awaitAtLeast(Token token, Duration atMost) {
+        return tokens.await(token, atMost);
+    }
+
+    /** Idempotent. Takes no longer than {@code closeWithin}. */
+    @Override
+    public void close() {
+        if (!isClosed.compareAndSet(false, true)) {
+            return;
+        }
+        long untilNanos = System.nanoTime() + options.closeWithin().toNanos();
+        health.close();
+        listenerWaits.close();
+        reads.close();
+        var unused = threads.apart(upstream::abort); // closing a TLS connection may block
+        threads.endLoop(untilNanos);
+        start.end(closed());
+        local.end();
+        tokens.close();
+        file.ifPresent(copy -> threads.disk().run(copy::flush, Duration.ZERO));
+        threads.end(untilNanos);
+        LOG.info("[{}] stopped at {}", name(), local.replica().state().head());
+        LinkedRecords.forget();
+    }
+
+    private ClosedException closed() {
+        return new ClosedException("client " + name() + " is closed");
+    }
+}

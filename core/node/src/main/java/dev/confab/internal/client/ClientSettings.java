@@ -1,0 +1,25 @@
+package dev.confab.internal.client;
+
+import dev.confab.access.Credential;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What only a client is started with, checked. Immutable.
+ *
+ * @param url of the HTTP API, without {@code /v1} and without a slash at the end
+ * @param layers highest first; the first is the application's namespace
+ * @param authority a PEM file of the certificates to trust; null for those of the JVM
+ */
+public record ClientSettings(
+        URI url,
+        Credential credential,
+        List<String> layers,
+        @Nullable Path authority) {
+
+    public ClientSettings {
+        layers = List.copyOf(layers);
+    }
+}

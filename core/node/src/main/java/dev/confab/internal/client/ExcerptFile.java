@@ -1,0 +1,113 @@
+package dev.confab.internal.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.replica.DelayedExecutor;
+import dev.confab.internal.replica.DurableFile;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.codec.Sha256;
+import dev.confab.internal.state.codec.StateCodec;
+import dev.confab.internal.text.Log;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's copy on disk, with which it starts in an outage. Its name and its first line differ from those of a replica, a bundle and
+ * a backup, so that nothing takes it for a whole state. Each list of layers has a file of its own. Thread-safe.
+ */
+final class ExcerptFile {
+
+    private static final byte[] FIRST_LINE = "confab excerpt 1\n".getBytes(UTF_8);
+    private static final int NAME_BYTES = 8;
+    private static final Duration INTERVAL = Duration.ofMillis(200);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+    private static final Log LOG = Log.of(ExcerptFile.class);
+
+    private final PeerId client;
+    private final Path directory;
+    private final Path file;
+    private final DelayedExecutor disk;
+    private final AtomicReference<@Nullable State> unwritten = new AtomicReference<>();
+    private volatile @Nullable String failure;
+
+    ExcerptFile(PeerId client, Path dataDirectory, List<String> layers, DelayedExecutor disk) {
+        byte[] hash = Sha256.digest().digest(String.join("\n", layers).getBytes(UTF_8));
+        this.client = client;
+        this.directory = dataDirectory.resolve("client");
+        this.file = directory.resolve(HexFormat.of().formatHex(hash, 0, NAME_BYTES) + ".excerpt");
+        this.disk = disk;
+    }
+
+    Path path() {
+        return file;
+    }
+
+    /** Returns {@link State#EMPTY} if there is no usable copy. Blocks on the disk. */
+    State load() {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            if (!Arrays.equals(in.readNBytes(FIRST_LINE.length), FIRST_LINE)) {
+                throw new IOException("it is no copy of a client of this release");
+            }
+            return StateCodec.read(in, Files.size(file) - FIRST_LINE.length);
+        } catch (NoSuchFileException e) {
+            return State.EMPTY;
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("[{}] cannot use {} ({}), and fetches its layers anew", client, file, e.toString());
+            return State.EMPTY;
+        }
+    }
+
+    /** Writes that excerpt soon, or a later one in its place. Does not block. */
+    void keep(State excerpt) {
+        if (unwritten.getAndSet(excerpt) == null) {
+            disk.runUnlessShutDown(this::flush, INTERVAL);
+        }
+    }
+
+    /** On the disk's thread. */
+    void flush() {
+        State excerpt = unwritten.getAndSet(null);
+        if (excerpt == null) {
+            return;
+        }
+        try {
+            Files.createDirectories(directory);
+            DurableFile.replace(file, out -> {
+                out.write(FIRST_LINE);
+                StateCodec.write(excerpt, out);
+            });
+            failure = null;
+        } catch (IOException e) {
+            failed(e);
+            if (unwritten.compareAndSet(null, excerpt)) {
+                disk.runUnlessShutDown(this::flush, RETRY_DELAY);
+            }
+        }
+    }
+
+    /** Why the last write failed; empty while the disk works. */
+    Optional<String> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    private void failed(IOException cause) {
+        String text = "cannot write " + file + " (" + cause
+                + "), which a start in an outage needs; free space there, or make it writable";
+        if (failure == null) {
+            LOG.warn("[{}] {}", client, text);
+        }
+        failure = text;
+    }
+}

@@ -1,0 +1,175 @@
+package dev.confab.internal.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.confab.gossip.wire.Epoch;
+import dev.confab.gossip.wire.Head;
+import dev.confab.internal.layers.Excerpt;
+import dev.confab.internal.layers.LayerList;
+import dev.confab.internal.local.LocalState;
+import dev.confab.internal.local.NodeThreads;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.Tokens;
+import dev.confab.internal.state.codec.StateCodec;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.URLEncoder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.StringJoiner;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks for what has changed in a client's layers, and puts it into the replica in one step. An answer is merged with the state that
+ * its request named, and the replica takes only what is ahead, so several fetches may run at once. Thread-safe.
+ */
+final class Fetcher {
+
+    /** Above the largest store. */
+    static final int ANSWER_BYTES_MAX = 256 << 20;
+
+    private static final Duration LOOP_MAX = Duration.ofSeconds(10);
+
+    private final Upstream upstream;
+    private final List<String> layers;
+    private final LocalState local;
+    private final NodeThreads threads;
+    private final Optional<ExcerptFile> file;
+    private volatile @Nullable Confirmed confirmed;
+
+    /** The replica has all that was acknowledged in that epoch before that time. */
+    private record Confirmed(Epoch epoch, long asOfNanos) {}
+
+    /** @param asOfMillis see {@link Excerpt#AS_OF} */
+    private record Answer(State parts, OptionalLong asOfMillis) {}
+
+    Fetcher(Upstream upstream, List<String> layers, LocalState local, NodeThreads threads, Optional<ExcerptFile> file) {
+        this.upstream = upstream;
+        this.layers = layers;
+        this.local = local;
+        this.threads = threads;
+        this.file = file;
+    }
+
+    /**
+     * Blocks until a layer has changed, for that time at most.
+     *
+     * @return whether one had
+     */
+    boolean fetch(Duration waitMax) throws RequestFailure {
+        State base = local.replica().state();
+        long askedNanos = System.nanoTime();
+        Answer answer =
+                upstream.send(new Upstream.Request("GET", target(base, waitMax), new byte[0], waitMax), this::read);
+        State next = Excerpt.merge(base, answer.parts());
+        Head head = next.head();
+        boolean hasNews = base.head().isBehind(head)
+                && (answer.parts().namespaceCount() > 0
+                        || !head.epoch().equals(base.head().epoch()));
+        Optional<Confirmed> word = answer.asOfMillis().stream()
+                .mapToObj(millis -> new Confirmed(head.epoch(), askedNanos + TimeUnit.MILLISECONDS.toNanos(millis)))
+                .findAny();
+        Optional<RequestFailure> failure = await(CompletableFuture.supplyAsync(
+                () -> {
+                    Optional<RequestFailure> refusal = take(next, hasNews);
+                    word.filter(any -> refusal.isEmpty()).ifPresent(this::confirm);
+                    return refusal;
+                },
+                threads.loop()));
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+        return hasNews;
+    }
+
+    /** The age of the replica; empty if no node has confirmed a state of that epoch. */
+    OptionalLong ageNanos(Epoch epoch, long nowNanos) {
+        Confirmed last = confirmed;
+        return last == null || !last.epoch().equals(epoch)
+                ? OptionalLong.empty()
+                : OptionalLong.of(Math.max(0, nowNanos - last.asOfNanos()));
+    }
+
+    private String target(State base, Duration waitMax) {
+        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+        if (!layers.equals(LayerList.usual(layers.get(0)))) {
+            layers.forEach(layer -> query.add("layer=" + encoded(layer)));
+        }
+        if (base.revision() > 0) {
+            query.add("after=" + encoded(Tokens.of(base).toString()));
+            if (!waitMax.isZero()) {
+                query.add("wait=" + waitMax.toMillis() + "ms");
+            }
+        }
+        return "/v1/excerpts/" + encoded(layers.get(0)).replace("%2F", "/") + query;
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, UTF_8).replace("+", "%20");
+    }
+
+    private Answer read(HttpURLConnection answer, InputStream body) throws IOException, RequestFailure {
+        if (!String.valueOf(answer.getContentType()).startsWith(Excerpt.CONTENT_TYPE)) {
+            throw RequestFailure.unavailable(
+                    upstream.url() + " answers with something else than an excerpt; check the URL, and any proxy");
+        }
+        String asOf = answer.getHeaderField(Excerpt.AS_OF);
+        try {
+            return new Answer(
+                    StateCodec.decode(body.readNBytes(ANSWER_BYTES_MAX)),
+                    asOf == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(asOf)));
+        } catch (RuntimeException e) {
+            throw RequestFailure.unavailable(
+                    "the answer of " + upstream.url() + " is damaged (" + e.getMessage() + "); check any proxy");
+        }
+    }
+
+    /** Returns why that state is of no use. One of the same epoch that is not ahead still confirms the replica. On the loop. */
+    private Optional<RequestFailure> take(State next, boolean hasNews) {
+        Head own = local.replica().state().head();
+        if (local.clusterBinding().isForeign(next)) {
+            return Optional.of(stranger("another cluster than the one that this client's values are from"));
+        } else if (local.replica().advance(next)) {
+            file.filter(any -> hasNews).ifPresent(copy -> copy.keep(next));
+        } else if (next.head().epoch().compareTo(own.epoch()) < 0) {
+            return Optional.of(RequestFailure.unavailable(upstream.url() + " leads to a node at " + next.head()
+                    + ", which has missed a recovery; this client is at " + own));
+        } else if (!next.head().epoch().equals(own.epoch())) {
+            return Optional.of(
+                    stranger("a cluster at " + next.head() + ", which does not continue this client's " + own));
+        }
+        return Optional.empty();
+    }
+
+    private RequestFailure stranger(String what) {
+        return RequestFailure.refused(upstream.url() + " leads to " + what + "; correct the URL, or "
+                + file.map(copy -> "stop this application, delete " + copy.path() + " and start it again")
+                        .orElse("restart this application to take the new values"));
+    }
+
+    private void confirm(Confirmed word) {
+        Confirmed last = confirmed;
+        if (last == null || !last.epoch().equals(word.epoch()) || word.asOfNanos() - last.asOfNanos() > 0) {
+            confirmed = word;
+        }
+    }
+
+    /** The loop drops its tasks at the end, and an {@code Error} can lose one. */
+    private static <T> T await(CompletableFuture<T> step) throws RequestFailure {
+        try {
+            return step.get(LOOP_MAX.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw RequestFailure.unavailable("this client is closed");
+        } catch (ExecutionException | TimeoutException e) {
+            throw RequestFailure.unavailable("an answer could not be applied: " + e);
+        }
+    }
+}

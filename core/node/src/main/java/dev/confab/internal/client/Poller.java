@@ -1,0 +1,90 @@
+package dev.confab.internal.client;
+
+import dev.confab.gossip.wire.Epoch;
+import dev.confab.internal.health.ClientHealth;
+import dev.confab.internal.local.NodeThreads;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.random.RandomGenerator;
+
+/** Keeps one request waiting at the URL, and backs off with jitter while they fail. Thread-safe. */
+final class Poller implements ClientHealth.Contact {
+
+    /** Below the idle timeouts of the usual proxies, and short enough to notice a node that is cut off. */
+    static final Duration WAIT_MAX = Duration.ofSeconds(8);
+
+    static final Duration BACK_OFF_MIN = Duration.ofMillis(500);
+    static final Duration BACK_OFF_MAX = Duration.ofSeconds(10);
+
+    /** The least time between two polls that bring nothing, whatever answers them. */
+    private static final Duration IDLE_MIN = Duration.ofMillis(200);
+
+    private final Fetcher fetcher;
+    private final NodeThreads threads;
+    private final Duration waitMax;
+    private final RandomGenerator random;
+    private final Runnable afterPoll;
+    private volatile Outcome last = new Outcome(Optional.empty(), 0);
+    private volatile boolean hasBeenServed;
+
+    /** @param failures how many polls in a row have failed */
+    record Outcome(Optional<RequestFailure> failure, int failures) {}
+
+    /** @param afterPoll runs on the polling thread, and delays the next poll */
+    Poller(Fetcher fetcher, NodeThreads threads, Duration liveWithin, RandomGenerator random, Runnable afterPoll) {
+        this.fetcher = fetcher;
+        this.threads = threads;
+        this.waitMax =
+                Collections.min(List.of(WAIT_MAX, liveWithin.multipliedBy(2).dividedBy(5)));
+        this.random = random;
+        this.afterPoll = afterPoll;
+    }
+
+    void start() {
+        threads.request(this::poll, Duration.ZERO);
+    }
+
+    Outcome last() {
+        return last;
+    }
+
+    @Override
+    public boolean isServed() {
+        return hasBeenServed && last.failures() == 0;
+    }
+
+    @Override
+    public OptionalLong nanos(Epoch epoch, long nowNanos) {
+        return fetcher.ageNanos(epoch, nowNanos);
+    }
+
+    /** The first poll and those after a failure do not wait, so that the view is confirmed at once. */
+    private void poll() {
+        Duration pause = BACK_OFF_MAX; // after an Error
+        long beginNanos = System.nanoTime();
+        try {
+            boolean hasNews = fetcher.fetch(isServed() ? waitMax : Duration.ZERO);
+            pause = hasNews ? Duration.ZERO : IDLE_MIN.minusNanos(System.nanoTime() - beginNanos);
+            last = new Outcome(Optional.empty(), 0);
+            hasBeenServed = true;
+        } catch (RequestFailure e) {
+            last = new Outcome(Optional.of(e), last.failures() + 1);
+            pause = backOff(last.failures(), random);
+        } finally {
+            try {
+                afterPoll.run();
+            } finally {
+                threads.request(this::poll, pause);
+            }
+        }
+    }
+
+    /** Any time up to a bound that doubles, so that clients which lost their node together do not return together. */
+    static Duration backOff(int failures, RandomGenerator random) {
+        long boundNanos = Math.min(BACK_OFF_MAX.toNanos(), BACK_OFF_MIN.toNanos() << Math.min(failures - 1, 10));
+        return Duration.ofNanos(random.nextLong(boundNanos));
+    }
+}

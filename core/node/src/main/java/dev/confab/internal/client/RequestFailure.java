@@ -1,0 +1,37 @@
+package dev.confab.internal.client;
+
+/** A request that brought nothing usable. The message says what to do, and has no token. */
+final class RequestFailure extends Exception {
+
+    private static final long serialVersionUID = 1L;
+
+    private final Kind kind;
+
+    enum Kind {
+        /** Another node, or a later attempt, may do better. */
+        UNAVAILABLE,
+        /** Somebody has to act: on the token, the grants or the URL. */
+        REFUSED
+    }
+
+    private RequestFailure(Kind kind, String message) {
+        super(message, null, false, false);
+        this.kind = kind;
+    }
+
+    static RequestFailure unavailable(String message) {
+        return new RequestFailure(Kind.UNAVAILABLE, message);
+    }
+
+    static RequestFailure refused(String message) {
+        return new RequestFailure(Kind.REFUSED, message);
+    }
+
+    boolean isRefusal() {
+        return kind == Kind.REFUSED;
+    }
+
+    String text() {
+        return String.valueOf(getMessage());
+    }
+}

@@ -1,0 +1,168 @@
+package dev.confab.internal.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.text.Escapes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a client's requests to its URL, each with the present token. Follows no redirect, since the token would go along. Uses {@link
+ * HttpURLConnection}, which starts faster than the JDK's newer client and has no threads. Thread-safe; a request blocks its caller.
+ */
+final class Upstream {
+
+    private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
+
+    /** How much longer than its wait an answer may take. */
+    private static final Duration MARGIN = Duration.ofSeconds(5);
+
+    private static final int PROBLEM_BYTES_MAX = 8 << 10;
+
+    private final ClientSettings settings;
+    private final @Nullable SSLSocketFactory sockets;
+    private final Set<HttpURLConnection> open = ConcurrentHashMap.newKeySet();
+    private volatile boolean isAborted;
+
+    /**
+     * @param target the path from {@code /v1/} on, with its query
+     * @param body empty for none
+     * @param waitMax how long the node may hold the request
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Request(String method, String target, byte[] body, Duration waitMax) {}
+
+    /** Reads a successful answer. */
+    interface Reader<T> {
+        T read(HttpURLConnection answer, InputStream body) throws IOException, RequestFailure;
+    }
+
+    /** @throws IllegalArgumentException if the file of the authority cannot be used */
+    Upstream(ClientSettings settings) {
+        this.settings = settings;
+        this.sockets = settings.authority() == null
+                ? null
+                : Authority.trusting("the authority of a client", settings.authority())
+                        .getSocketFactory();
+    }
+
+    URI url() {
+        return settings.url();
+    }
+
+    <T> T send(Request request, Reader<T> reader) throws RequestFailure {
+        String token = token();
+        try {
+            HttpURLConnection http = prepare(request, token);
+            open.add(http);
+            try {
+                return exchange(http, request, reader);
+            } finally {
+                open.remove(http);
+            }
+        } catch (SSLException e) {
+            throw RequestFailure.unavailable("TLS with " + url() + " failed: " + e.getMessage()
+                    + "; its certificate must name that host, and come from an authority that this client trusts");
+        } catch (IOException e) {
+            throw RequestFailure.unavailable(url() + " did not answer (" + e
+                    + "); check the address, any proxy in between, and that a node serves the HTTP API there");
+        }
+    }
+
+    /** Ends the requests that are under way, and refuses later ones. */
+    void abort() {
+        isAborted = true;
+        open.forEach(HttpURLConnection::disconnect);
+    }
+
+    private String token() throws RequestFailure {
+        try {
+            return settings.credential().token();
+        } catch (RuntimeException e) {
+            throw RequestFailure.refused("there is no token for " + url() + ": " + e.getMessage());
+        }
+    }
+
+    private HttpURLConnection prepare(Request request, String token) throws IOException {
+        var http =
+                (HttpURLConnection) URI.create(url() + request.target()).toURL().openConnection();
+        if (sockets != null && http instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(sockets);
+        }
+        http.setRequestMethod(request.method());
+        http.setInstanceFollowRedirects(false);
+        http.setUseCaches(false);
+        http.setConnectTimeout((int) CONNECT_MAX.toMillis());
+        http.setReadTimeout((int) request.waitMax().plus(MARGIN).toMillis());
+        http.setRequestProperty("Accept", "*/*");
+        http.setRequestProperty("Authorization", "Bearer " + token);
+        if (request.body().length > 0) {
+            http.setRequestProperty("Content-Type", "application/json");
+            http.setDoOutput(true);
+        }
+        return http;
+    }
+
+    private <T> T exchange(HttpURLConnection http, Request request, Reader<T> reader)
+            throws IOException, RequestFailure {
+        http.connect();
+        if (isAborted) { // an abort cannot end a connection that is still being made
+            http.disconnect();
+            throw RequestFailure.unavailable("this client is closed");
+        }
+        if (http.getDoOutput()) {
+            try (OutputStream out = http.getOutputStream()) {
+                out.write(request.body());
+            }
+        }
+        int status = http.getResponseCode();
+        if (status / 100 != 2) {
+            throw failure(http, status);
+        }
+        try (InputStream body = http.getInputStream()) {
+            return reader.read(http, body);
+        }
+    }
+
+    private RequestFailure failure(HttpURLConnection http, int status) throws IOException {
+        String answers = url() + " answers " + status;
+        String detail = detail(http);
+        if (status == 404) { // behind a load balancer, another node may be newer
+            return RequestFailure.unavailable(
+                    answers + "; a client needs the HTTP API of a node of 0.8.0 or later at that URL");
+        } else if (status / 100 == 3) {
+            return RequestFailure.refused(answers + " and points to "
+                    + Escapes.line(String.valueOf(http.getHeaderField("Location")))
+                    + "; a client follows no redirect, so give it the final URL");
+        }
+        String text = answers
+                + (detail == null ? ", which is no answer of Confab; check the URL, and any proxy" : ": " + detail);
+        return status == 400 || status == 401 || status == 403
+                ? RequestFailure.refused(text)
+                : RequestFailure.unavailable(text);
+    }
+
+    /** Null unless a node has answered. */
+    private static @Nullable String detail(HttpURLConnection http) throws IOException {
+        try (InputStream body = http.getErrorStream()) {
+            if (body == null || !String.valueOf(http.getContentType()).startsWith("application/problem+json")) {
+                return null;
+            }
+            String problem = new String(body.readNBytes(PROBLEM_BYTES_MAX), UTF_8);
+            return Escapes.line(JsonObject.parse(problem).text("detail"));
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+}

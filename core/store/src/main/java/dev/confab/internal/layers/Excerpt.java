@@ -1,0 +1,71 @@
+package dev.confab.internal.layers;
+
+import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.PersistentMap;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The part of a state that a client holds: its layers with their order, schemas and seals, under the real head. An excerpt looks like a
+ * whole state, so a node must never take one for its replica. Immutable.
+ */
+public final class Excerpt {
+
+    /** The header that says when an answer was last known to be complete: in milliseconds after its request arrived, so often negative. */
+    public static final String AS_OF = "Confab-As-Of";
+
+    public static final String CONTENT_TYPE = "application/vnd.confab.excerpt";
+
+    private final Set<String> names = new LinkedHashSet<>();
+
+    public Excerpt(List<String> layers) {
+        names.add(SystemNamespaces.CONTINUATIONS); // they decide whether a later epoch may replace a copy
+        for (String layer : layers) {
+            names.addAll(List.of(layer, SystemNamespaces.order(layer), SystemNamespaces.schema(layer)));
+            LayerList.usual(layer).forEach(prefix -> names.add(SystemNamespaces.sealRecord(prefix)));
+        }
+    }
+
+    /** Whether any part has changed after that revision of the state's epoch. */
+    public boolean hasChanged(State state, long revision) {
+        return names.stream().anyMatch(name -> state.namespace(name).revision() > revision);
+    }
+
+    /** Returns the parts that have changed after that revision of the state's epoch; all of them for 0. */
+    public State cut(State state, long revision) {
+        Map<String, Namespace> parts = new HashMap<>();
+        for (String name : names) {
+            if (state.namespace(name).revision() > revision) {
+                parts.put(name, state.namespace(name));
+            }
+        }
+        return with(state, parts);
+    }
+
+    /**
+     * Returns the whole excerpt at the head of the answer.
+     *
+     * @param base what the client had when it asked; it counts only if the answer is of the same epoch
+     */
+    public static State merge(State base, State answer) {
+        if (!answer.head().epoch().equals(base.head().epoch())) {
+            return answer;
+        }
+        Map<String, Namespace> parts = new HashMap<>();
+        base.forEachNamespace(parts::put);
+        answer.forEachNamespace(parts::put);
+        return with(answer, parts);
+    }
+
+    private static State with(State state, Map<String, Namespace> parts) {
+        PersistentMap.Edit<Namespace> edit = PersistentMap.<Namespace>empty().edit();
+        parts.forEach(edit::put);
+        long bytes = parts.values().stream().mapToLong(Namespace::bytes).sum();
+        return new State(state.head(), state.time(), state.settings(), edit.build(), bytes);
+    }
+}
