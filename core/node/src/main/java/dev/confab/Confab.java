@@ -273,6 +273,7 @@ public final class Confab implements AutoCloseable {
     public void reset() {
         InitialValues initial = initialValues;
         if (initial == null) {
+            var unused = node(); // a client says that it is one
             throw new IllegalStateException("only a node in memory can be reset, and " + this
                     + " is a real one; start it with Confab.startInMemory() or confab.in-memory=true");
         }
@@ -545,6 +546,8 @@ public final class Confab implements AutoCloseable {
      * returned: for tests, in place of a pause. Those to keys, prefixes, namespaces and layers count, and those to settings, also if they
      * run on an executor of the application, and so do Spring beans until they have taken or rejected the change.
      * {@code orders.put("timeout", "5s"); confab.awaitListeners(Duration.ofSeconds(5));}
+     *
+     * <p>A client waits only for what the node has that answers it. If that node may lag, call {@link #awaitAtLeast} first.
      *
      * @return this node
      * @throws IllegalStateException if they do not within that time; the message says which

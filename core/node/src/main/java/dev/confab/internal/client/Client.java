@@ -39,6 +39,7 @@ public final class Client extends Instance {
     private final Upstream upstream;
     private final Optional<ExcerptFile> file;
     private final Readiness readiness;
+    private final Fetcher fetcher;
     private final Poller poller;
     private final ClientStart start;
     private final ClientHealth health;
@@ -56,7 +57,7 @@ public final class Client extends Instance {
         this.upstream = new Upstream(settings);
         this.file = file;
         this.readiness = new Readiness(name().name(), new PeerRejections(System::nanoTime));
-        Fetcher fetcher = new Fetcher(upstream, layers, local, threads, file);
+        this.fetcher = new Fetcher(upstream, layers, local, threads, file);
         this.poller = new Poller(fetcher, threads, options.liveWithin(), new SplittableRandom(), this::afterPoll);
         this.health = new ClientHealth(
                 options, threads, local, readiness, poller, () -> diskFailure().isPresent());
@@ -232,6 +233,7 @@ public final class Client extends Instance {
         reads.close();
         var unused = threads.apart(upstream::abort); // closing a TLS connection may block
         threads.endLoop(untilNanos);
+        fetcher.close();
         start.end(closed());
         local.end();
         tokens.close();

@@ -1,5 +1,6 @@
 package dev.confab.internal.client;
 
+import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.Readiness;
@@ -33,6 +34,7 @@ final class ClientStart {
     private final Readiness readiness;
     private final Poller poller;
     private final Function<Instant, Duration> timeSince;
+    private final Head first;
     private final AtomicBoolean hasUnconfirmedCopy;
     private final CompletableFuture<Void> shown = new CompletableFuture<>();
     private final CompletableFuture<Void> refused = new CompletableFuture<>();
@@ -50,24 +52,27 @@ final class ClientStart {
         this.readiness = readiness;
         this.poller = poller;
         this.timeSince = timeSince;
-        this.hasUnconfirmedCopy = new AtomicBoolean(local.replica().state().revision() > 0);
+        this.first = local.replica().state().head();
+        this.hasUnconfirmedCopy = new AtomicBoolean(first.revision() > 0);
         if (hasUnconfirmedCopy.get()) {
             readiness.ready();
         }
     }
 
-    /** On the loop. */
+    /** On the loop. The next poll may have failed by now, so new values count as an answer too. */
     void afterPoll() {
-        if (refusal().isPresent()) {
-            refused.complete(null);
-        } else if (poller.last().failures() >= FAILURES_MAX) {
-            unreachable.complete(null);
-        } else if (!shown.isDone() && poller.isServed()) {
+        boolean isAnswered =
+                poller.isServed() || !local.replica().state().head().equals(first);
+        if (isAnswered && !shown.isDone()) {
             var unused = local.view().whenShown().thenRun(() -> {
                 local.view().liftBundle();
                 readiness.ready();
                 shown.complete(null);
             });
+        } else if (refusal().isPresent()) {
+            refused.complete(null);
+        } else if (poller.last().failures() >= FAILURES_MAX) {
+            unreachable.complete(null);
         }
     }
 

@@ -12,14 +12,18 @@ import dev.confab.internal.text.Log;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -33,20 +37,31 @@ final class ExcerptFile {
     private static final int NAME_BYTES = 8;
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+    private static final Duration WRITE_MAX = Duration.ofHours(1);
     private static final Log LOG = Log.of(ExcerptFile.class);
 
     private final PeerId client;
     private final Path directory;
     private final Path file;
+    private final Path temporary;
     private final DelayedExecutor disk;
     private final AtomicReference<@Nullable State> unwritten = new AtomicReference<>();
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
     private volatile @Nullable String failure;
+
+    enum When {
+        SOON,
+        /** For an excerpt of which only the head is new. */
+        AT_CLOSE
+    }
 
     ExcerptFile(PeerId client, Path dataDirectory, List<String> layers, DelayedExecutor disk) {
         byte[] hash = Sha256.digest().digest(String.join("\n", layers).getBytes(UTF_8));
         this.client = client;
         this.directory = dataDirectory.resolve("client");
         this.file = directory.resolve(HexFormat.of().formatHex(hash, 0, NAME_BYTES) + ".excerpt");
+        this.temporary =
+                directory.resolve(file.getFileName() + "." + Long.toHexString(new SecureRandom().nextLong()) + ".tmp");
         this.disk = disk;
     }
 
@@ -69,31 +84,58 @@ final class ExcerptFile {
         }
     }
 
-    /** Writes that excerpt soon, or a later one in its place. Does not block. */
-    void keep(State excerpt) {
-        if (unwritten.getAndSet(excerpt) == null) {
-            disk.runUnlessShutDown(this::flush, INTERVAL);
+    /** Writes that excerpt, or a later one in its place. Does not block. */
+    void keep(State excerpt, When when) {
+        unwritten.set(excerpt);
+        if (when == When.SOON) {
+            schedule(INTERVAL);
+        }
+    }
+
+    private void schedule(Duration delay) {
+        if (isScheduled.compareAndSet(false, true)) {
+            disk.runUnlessShutDown(this::flush, delay);
         }
     }
 
     /** On the disk's thread. */
     void flush() {
-        State excerpt = unwritten.getAndSet(null);
+        isScheduled.set(false);
+        State excerpt = unwritten.get();
         if (excerpt == null) {
             return;
         }
         try {
-            Files.createDirectories(directory);
-            DurableFile.replace(file, out -> {
-                out.write(FIRST_LINE);
-                StateCodec.write(excerpt, out);
-            });
+            write(excerpt);
+            unwritten.compareAndSet(excerpt, null);
             failure = null;
         } catch (IOException e) {
             failed(e);
-            if (unwritten.compareAndSet(null, excerpt)) {
-                disk.runUnlessShutDown(this::flush, RETRY_DELAY);
+            schedule(RETRY_DELAY);
+        }
+    }
+
+    /** Several processes may share the directory, so each has a temporary file of its own. */
+    private void write(State excerpt) throws IOException {
+        Files.createDirectories(directory);
+        DurableFile.replaceThrough(temporary, file, out -> {
+            out.write(FIRST_LINE);
+            StateCodec.write(excerpt, out);
+        });
+        deleteLeftovers();
+    }
+
+    /** Deletes the temporary files of processes that were killed while they wrote. */
+    private void deleteLeftovers() throws IOException {
+        FileTime old = FileTime.from(Files.getLastModifiedTime(file).toInstant().minus(WRITE_MAX));
+        try (DirectoryStream<Path> others = Files.newDirectoryStream(directory, "*.excerpt.*.tmp")) {
+            for (Path other : others) {
+                if (Files.getLastModifiedTime(other).compareTo(old) < 0) {
+                    Files.delete(other);
+                }
             }
+        } catch (NoSuchFileException e) {
+            // another process has renamed or deleted it; the next write deletes the rest
         }
     }
 

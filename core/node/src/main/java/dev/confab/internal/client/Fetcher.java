@@ -42,7 +42,18 @@ final class Fetcher {
     private final LocalState local;
     private final NodeThreads threads;
     private final Optional<ExcerptFile> file;
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile @Nullable Confirmed confirmed;
+
+    /**
+     * Set while the replica may be of another history than the cluster's, as after its disks were set back: at the start, and once a
+     * node lacks commits. Parts of the two must not be merged.
+     */
+    private volatile boolean needsWhole = true;
+
+    private interface Step {
+        void run() throws RequestFailure;
+    }
 
     /** The replica has all that was acknowledged in that epoch before that time. */
     private record Confirmed(Epoch epoch, long asOfNanos) {}
@@ -64,29 +75,49 @@ final class Fetcher {
      * @return whether one had
      */
     boolean fetch(Duration waitMax) throws RequestFailure {
-        State base = local.replica().state();
+        boolean isWhole = needsWhole;
+        State own = local.replica().state();
+        State base = isWhole ? State.EMPTY : own;
         long askedNanos = System.nanoTime();
         Answer answer =
                 upstream.send(new Upstream.Request("GET", target(base, waitMax), new byte[0], waitMax), this::read);
         State next = Excerpt.merge(base, answer.parts());
         Head head = next.head();
-        boolean hasNews = base.head().isBehind(head)
+        if (lacks(head, own.head(), isWhole || answer.asOfMillis().orElse(0) > 0)) {
+            needsWhole = true;
+            throw RequestFailure.unavailable(
+                    upstream.url() + " leads to a node at " + head + ", which lacks commits of" + " this client at "
+                            + own.head() + "; if the cluster runs on an older copy of its disks, " + reset());
+        }
+        boolean hasNews = own.head().isBehind(head)
                 && (answer.parts().namespaceCount() > 0
-                        || !head.epoch().equals(base.head().epoch()));
-        Optional<Confirmed> word = answer.asOfMillis().stream()
-                .mapToObj(millis -> new Confirmed(head.epoch(), askedNanos + TimeUnit.MILLISECONDS.toNanos(millis)))
-                .findAny();
-        Optional<RequestFailure> failure = await(CompletableFuture.supplyAsync(
-                () -> {
-                    Optional<RequestFailure> refusal = take(next, hasNews);
-                    word.filter(any -> refusal.isEmpty()).ifPresent(this::confirm);
-                    return refusal;
-                },
-                threads.loop()));
-        if (failure.isPresent()) {
-            throw failure.get();
+                        || !head.epoch().equals(own.head().epoch()));
+        long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
+        onLoop(() -> {
+            take(next, hasNews);
+            answer.asOfMillis()
+                    .ifPresent(millis -> confirm(new Confirmed(
+                            head.epoch(), askedNanos + TimeUnit.MILLISECONDS.toNanos(Math.min(millis, tookMillis)))));
+        });
+        if (isWhole) {
+            needsWhole = false;
         }
         return hasNews;
+    }
+
+    /**
+     * Whether a node's head cannot be continued from the client's.
+     *
+     * @param mustNotLag whether it is of no use if it only lags, or it was complete after the client had its own head
+     */
+    private static boolean lacks(Head node, Head own, boolean mustNotLag) {
+        return node.epoch().equals(own.epoch())
+                && (node.revision() == own.revision() ? !node.equals(own) : mustNotLag && node.isBehind(own));
+    }
+
+    /** Ends the fetches that wait for the loop, which drops its tasks at the end. */
+    void close() {
+        closed.completeExceptionally(RequestFailure.unavailable("this client is closed"));
     }
 
     /** The age of the replica; empty if no node has confirmed a state of that epoch. */
@@ -131,27 +162,28 @@ final class Fetcher {
         }
     }
 
-    /** Returns why that state is of no use. One of the same epoch that is not ahead still confirms the replica. On the loop. */
-    private Optional<RequestFailure> take(State next, boolean hasNews) {
+    /** Takes that state if it is ahead. One of the same epoch that is not still confirms the replica. On the loop. */
+    private void take(State next, boolean hasNews) throws RequestFailure {
         Head own = local.replica().state().head();
         if (local.clusterBinding().isForeign(next)) {
-            return Optional.of(stranger("another cluster than the one that this client's values are from"));
+            throw stranger("another cluster than the one that this client's values are from");
         } else if (local.replica().advance(next)) {
-            file.filter(any -> hasNews).ifPresent(copy -> copy.keep(next));
+            file.ifPresent(copy -> copy.keep(next, hasNews ? ExcerptFile.When.SOON : ExcerptFile.When.AT_CLOSE));
         } else if (next.head().epoch().compareTo(own.epoch()) < 0) {
-            return Optional.of(RequestFailure.unavailable(upstream.url() + " leads to a node at " + next.head()
-                    + ", which has missed a recovery; this client is at " + own));
+            throw RequestFailure.unavailable(upstream.url() + " leads to a node at " + next.head()
+                    + ", which has missed a recovery; this client is at " + own);
         } else if (!next.head().epoch().equals(own.epoch())) {
-            return Optional.of(
-                    stranger("a cluster at " + next.head() + ", which does not continue this client's " + own));
+            throw stranger("a cluster at " + next.head() + ", which does not continue this client's " + own);
         }
-        return Optional.empty();
     }
 
     private RequestFailure stranger(String what) {
-        return RequestFailure.refused(upstream.url() + " leads to " + what + "; correct the URL, or "
-                + file.map(copy -> "stop this application, delete " + copy.path() + " and start it again")
-                        .orElse("restart this application to take the new values"));
+        return RequestFailure.refused(upstream.url() + " leads to " + what + "; correct the URL, or " + reset());
+    }
+
+    private String reset() {
+        return file.map(copy -> "stop this application, delete " + copy.path() + " and start it again")
+                .orElse("restart this application to take the new values");
     }
 
     private void confirm(Confirmed word) {
@@ -161,15 +193,26 @@ final class Fetcher {
         }
     }
 
-    /** The loop drops its tasks at the end, and an {@code Error} can lose one. */
-    private static <T> T await(CompletableFuture<T> step) throws RequestFailure {
+    /** Blocks until the loop has run that step. The wait has a limit, since an {@code Error} can lose a task. */
+    private void onLoop(Step step) throws RequestFailure {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        threads.loop().execute(() -> {
+            try {
+                step.run();
+                done.complete(null);
+            } catch (RequestFailure | RuntimeException e) {
+                done.completeExceptionally(e);
+            }
+        });
         try {
-            return step.get(LOOP_MAX.toNanos(), TimeUnit.NANOSECONDS);
+            CompletableFuture.anyOf(done, closed).get(LOOP_MAX.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw RequestFailure.unavailable("this client is closed");
         } catch (ExecutionException | TimeoutException e) {
-            throw RequestFailure.unavailable("an answer could not be applied: " + e);
+            throw e.getCause() instanceof RequestFailure failure
+                    ? failure
+                    : RequestFailure.unavailable("an answer could not be applied: " + e);
         }
     }
 }

@@ -52,7 +52,11 @@ final class Poller implements ClientHealth.Contact {
     }
 
     @Override
-    public boolean isServed() {
+    public boolean isFailing() {
+        return last.failures() > 0;
+    }
+
+    boolean isServed() {
         return hasBeenServed && last.failures() == 0;
     }
 

@@ -16,8 +16,8 @@ public final class ClientHealth extends Health {
     /** What a client's requests have found. Thread-safe. */
     public interface Contact extends Age {
 
-        /** Whether the last request brought an excerpt. */
-        boolean isServed();
+        /** Whether the last poll has failed; false while the first is under way. */
+        boolean isFailing();
     }
 
     public ClientHealth(
@@ -47,6 +47,6 @@ public final class ClientHealth extends Health {
     ConnectionStates.Facts facts(boolean hearsOthers) {
         boolean isLive = isLive();
         return new ConnectionStates.Facts(
-                readiness.isReady(), isLive, !isImpaired() && !isDiskFailing(), true, isLive || contact.isServed());
+                readiness.isReady(), isLive, !isImpaired() && !isDiskFailing(), true, isLive || !contact.isFailing());
     }
 }
