@@ -1,0 +1,305 @@
+package dev.confab.internal.client;
+
+import static dev.confab.internal.client.ClientTest.metric;
+import static dev.confab.internal.client.ClientTest.problem;
+import static dev.confab.testing.TestCluster.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.ClientOptions;
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.Freshness;
+import dev.confab.Recovery;
+import dev.confab.http.HttpApi;
+import dev.confab.runtime.Connection;
+import dev.confab.settings.Setting;
+import dev.confab.testing.LogCapture;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How a client starts: without values, with a bundle, and with its copy on disk. */
+@Tag("cluster")
+@Tag("slow")
+final class ClientStartTest {
+
+    private static final Duration BRIEFLY = Duration.ofMillis(100);
+
+    @TempDir
+    Path home;
+
+    private SingleVoter cluster;
+    private Confab voter;
+
+    @BeforeEach
+    void start() throws IOException {
+        cluster = new SingleVoter(home);
+        voter = cluster.start(cluster.voter("voter"));
+        voter.map("prod").put("a", "1").join();
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    @Test
+    void shouldFailAFirstStartAtOnceIfItsTokenIsRefused() throws IOException {
+        Files.writeString(cluster.sentToken, "w".repeat(32));
+        Confab client = cluster.launch(cluster.client());
+
+        assertThatThrownBy(() -> client.awaitReady(Duration.ofDays(1)))
+                .hasMessageContainingAll("cannot start", "answers 401")
+                .hasMessageNotContaining("wwww");
+    }
+
+    @Test
+    void shouldNameATokenFileThatIsMissing() throws IOException {
+        Files.delete(cluster.sentToken);
+
+        assertThatThrownBy(() -> cluster.start(cluster.client()))
+                .hasMessageContainingAll("cannot start", cluster.sentToken.toString());
+    }
+
+    @Test
+    void shouldStartWithItsCopyIfItsTokenIsRefused() throws IOException {
+        cluster.start(withDisk()).close();
+        Files.writeString(cluster.sentToken, "w".repeat(32));
+
+        Confab client = cluster.start(withDisk());
+
+        assertThat(client.map("prod").get("a")).contains("1");
+        await().until(() -> problem(client).contains("answers 401"));
+    }
+
+    @Test
+    void shouldServeItsBundleUntilANodeAnswers() {
+        voter.bundle(home.resolve("bundle"));
+        voter.map("prod").put("a", "2").join();
+        voter.close();
+
+        Confab client =
+                cluster.launch(cluster.client().bundle(home.resolve("bundle"))).awaitReady(BRIEFLY);
+        Setting<Integer> setting = client.layered("prod").setting("a", Integer.class, 0);
+        assertThat(setting.get()).isEqualTo(1);
+        assertThat(client.freshness()).isInstanceOf(Freshness.Bundled.class);
+
+        cluster.start(cluster.voter("voter"));
+        await().until(() -> setting.get() == 2 && !client.isServingBundle());
+        assertThat(client.awaitLive(PATIENCE)).isInstanceOf(Freshness.Live.class);
+    }
+
+    @Test
+    void shouldStartInAnOutageWhereItHasStoppedRatherThanWithItsBundle() {
+        voter.bundle(home.resolve("bundle"));
+        Confab first = cluster.start(withDisk());
+        voter.map("prod").put("a", "2").join();
+        first.awaitAtLeast(voter.token(), PATIENCE).join();
+        voter.map("prod/neighbour").put("a", "3").join();
+        first.awaitAtLeast(voter.token(), PATIENCE).join();
+        first.close();
+        voter.close();
+
+        Confab client = cluster.start(withDisk().bundle(home.resolve("bundle")));
+
+        assertThat(client.map("prod").get("a")).contains("2");
+        assertThat(client.head()).isEqualTo(first.head());
+        assertThat(client.freshness()).isInstanceOf(Freshness.Disk.class);
+        await().until(() -> problem(client).contains("did not answer"));
+    }
+
+    @Test
+    void shouldPreferTheClusterToItsCopy() {
+        cluster.start(withDisk()).close();
+        voter.map("prod").put("a", "2").join();
+
+        Confab client = cluster.start(withDisk().liveStartWithin(PATIENCE));
+
+        assertThat(client.map("prod").get("a")).contains("2");
+    }
+
+    @Test
+    void shouldNotBeIsolatedBeforeAPollHasFailed() throws IOException {
+        cluster.start(withDisk()).close();
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            Confab client = cluster.launch(withDisk().client(cluster.orders("127.0.0.1:" + silent.getLocalPort())));
+
+            assertThat(await().until(client::connection, state -> state != Connection.JOINING))
+                    .isEqualTo(Connection.DEGRADED);
+        }
+    }
+
+    @Test
+    void shouldNotUseTheCopyOfOtherLayers() {
+        voter.map("shared").put("b", "1").join();
+        cluster.start(withDisk()).close();
+        voter.close();
+
+        Confab client = cluster.launch(
+                withDisk().client(cluster.orders(cluster.address).layers("prod/orders", "shared", "prod", "global")));
+        assertThatThrownBy(() -> client.awaitReady(BRIEFLY)).hasMessageContaining("waits for: its layers from http://");
+
+        cluster.start(cluster.voter("voter"));
+        assertThat(client.awaitReady(PATIENCE).map("shared").get("b")).contains("1");
+    }
+
+    @Test
+    void shouldReplaceADamagedCopyAndDeleteWhatAKilledProcessLeft() throws IOException {
+        cluster.start(withDisk()).close();
+        Path copy = copyIn(home.resolve("orders"));
+        byte[] bytes = Files.readAllBytes(copy);
+        bytes[bytes.length / 2]++;
+        Files.write(copy, bytes);
+        Path left = Files.setLastModifiedTime(Files.createFile(Path.of(copy + ".1.tmp")), FileTime.fromMillis(0));
+        Path inUse = Files.createFile(Path.of(copy + ".2.tmp"));
+
+        try (LogCapture log = new LogCapture()) {
+            cluster.start(withDisk()).close();
+            assertThat(log.lines()).anyMatch(line -> line.contains("cannot use " + copy));
+        }
+        voter.close();
+
+        assertThat(cluster.launch(withDisk()).map("prod").get("a")).contains("1");
+        assertThat(left).doesNotExist();
+        assertThat(inUse).exists();
+    }
+
+    @Test
+    void shouldFollowTheClusterAndSaySoWhileItCannotWriteItsCopy() throws IOException {
+        Path obstacle = Files.createFile(home.resolve("orders"));
+        Confab client = cluster.start(withDisk());
+
+        await().until(() -> problem(client).contains("cannot write") && client.connection() == Connection.DEGRADED);
+        assertThat(metric(client, "confab_disk_failing")).isEqualTo("1");
+        voter.map("prod").put("a", "2").join();
+        await().until(() -> client.map("prod").get("a", "").equals("2"));
+
+        Files.delete(obstacle);
+        await().until(() -> problem(client).isEmpty() && client.connection() == Connection.READY);
+        assertThat(copyIn(obstacle)).isNotEmptyFile();
+    }
+
+    @Test
+    void shouldKeepItsValuesIfTheUrlLeadsToAnotherCluster() throws IOException {
+        Confab client = cluster.start(withDisk());
+        voter.close();
+        cluster.start(cluster.voter("other")).map("prod").put("a", "2").join();
+
+        await().until(() -> problem(client).contains("another cluster"));
+        assertThat(client.map("prod").get("a")).contains("1");
+        client.close();
+        Path copy = copyIn(home.resolve("orders"));
+        try (Confab again = cluster.start(withDisk())) {
+            await().until(() -> problem(again).contains("delete " + copy));
+        }
+
+        Files.delete(copy);
+        assertThat(cluster.start(withDisk()).map("prod").get("a")).contains("2");
+    }
+
+    @Test
+    void shouldNotMixTwoHistoriesIfTheDisksOfTheClusterAreSetBack() throws IOException {
+        voter.close();
+        copyDirectory(home.resolve("voter"), home.resolve("older"));
+        voter = cluster.start(cluster.voter("voter"));
+        IntStream.range(0, 3).forEach(i -> voter.map("prod").put("lost", "" + i).join());
+        Confab running = cluster.start(cluster.client().liveWithin(Duration.ofSeconds(4)));
+        cluster.start(withDisk()).close();
+        voter.close();
+
+        voter = cluster.start(cluster.voter("older"));
+        voter.map("global").put("kept", "1").join();
+        await().until(() -> problem(running).contains("lacks commits"));
+        IntStream.range(0, 9)
+                .forEach(i -> voter.map("prod/orders").put("later", "" + i).join());
+
+        for (Confab client : List.of(running, cluster.start(withDisk()))) {
+            client.awaitAtLeast(voter.token(), PATIENCE).join();
+            assertThat(client.layered("prod", "orders").toMap()).containsOnlyKeys("a", "kept", "later");
+        }
+    }
+
+    @Test
+    void shouldGiveItsCopyToNoNodeRecoveryRestoreOrBundle() throws IOException {
+        voter.map("prod/neighbour").put("a", "1").join();
+        cluster.start(withDisk()).close();
+        voter.close();
+        Path copy = copyIn(home.resolve("orders"));
+        ConfabOptions sameDirectory = cluster.voter("orders").build();
+
+        assertThatThrownBy(() -> Confab.recover(sameDirectory, Recovery.look().force()))
+                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> Confab.restore(sameDirectory, copy)).hasMessageContaining(copy.toString());
+        assertThatThrownBy(() -> cluster.launch(cluster.voter("new").bundle(copy)))
+                .hasMessageContaining(copy.toString());
+        assertThatThrownBy(() -> cluster.launch(cluster.client().bundle(copy))).hasMessageContaining(copy.toString());
+        try (Confab node = cluster.start(cluster.voter("orders"))) {
+            assertThat(node.namespaces()).isEmpty();
+        }
+
+        try (Stream<Path> files = Files.list(home.resolve("voter"))) {
+            for (Path snapshot : files.filter(file -> file.toString().contains("replica.snapshot"))
+                    .toList()) {
+                Files.copy(copy, snapshot, StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        assertThat(cluster.start(cluster.voter("voter"))
+                        .awaitListeners(PATIENCE)
+                        .namespaces())
+                .contains("prod/neighbour");
+    }
+
+    @Test
+    void shouldRefuseTheOptionsOfAMember() {
+        List<ConfabOptions.Builder> refused = List.of(
+                cluster.client().seeds(cluster.seed),
+                cluster.client().discovery(List::of),
+                cluster.client().founders(3),
+                cluster.client().backups(home),
+                cluster.client().statusPage(cluster.address),
+                cluster.client().httpApi(HttpApi.on(cluster.address)));
+
+        assertThat(refused)
+                .allSatisfy(
+                        options -> assertThatThrownBy(options::build).hasMessageContaining("a client is no member"));
+        assertThatThrownBy(cluster.client().client(cluster.orders("config.acme.example"))::build)
+                .hasMessageContaining("https://");
+        assertThatThrownBy(cluster.client().client(ClientOptions.of("https://config.acme.example", "prod"))::build)
+                .hasMessageContaining("needs a token");
+    }
+
+    private ConfabOptions.Builder withDisk() {
+        return cluster.client().dataDirectory(home.resolve("orders"));
+    }
+
+    static Path copyIn(Path dataDirectory) throws IOException {
+        try (Stream<Path> files = Files.list(dataDirectory.resolve("client"))) {
+            return files.filter(file -> file.toString().endsWith(".excerpt"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private static void copyDirectory(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+    }
+}
