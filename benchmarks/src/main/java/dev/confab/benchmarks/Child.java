@@ -79,6 +79,20 @@ final class Child implements AutoCloseable {
         return line();
     }
 
+    /** What lives on its heap after a collection. */
+    long liveBytes() throws IOException {
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        Process histogram = new ProcessBuilder(jcmd, Long.toString(process.pid()), "GC.class_histogram").start();
+        String text = new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        return Long.parseLong(text.substring(text.lastIndexOf(' ') + 1));
+    }
+
+    /** Gives it time to end in order, so that its cluster does not look for it later. */
+    void terminate() throws InterruptedException {
+        process.destroy();
+        process.waitFor(END_SECONDS_MAX, TimeUnit.SECONDS);
+    }
+
     Process process() {
         return process;
     }

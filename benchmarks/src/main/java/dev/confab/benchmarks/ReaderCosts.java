@@ -4,7 +4,6 @@ import dev.confab.benchmarks.ReaderNode.Kind;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -195,11 +194,7 @@ final class ReaderCosts implements Harness {
     }
 
     private static String live(Child child) throws IOException {
-        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        Process histogram =
-                new ProcessBuilder(jcmd, Long.toString(child.process().pid()), "GC.class_histogram").start();
-        String text = new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        return live(Long.parseLong(text.substring(text.lastIndexOf(' ') + 1)));
+        return live(child.liveBytes());
     }
 
     private static String live(long bytes) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 
 /** Certificates that all trust each other, made by the JDK's keytool in a temporary directory. */
@@ -45,6 +46,22 @@ public final class SelfSigned implements AutoCloseable {
         try (OutputStream out = Files.newOutputStream(store("trusted"))) {
             trusted.store(out, PASSWORD.toCharArray());
         }
+    }
+
+    /** Writes the certificate of that name, and its key. */
+    void writePem(String name, Path certificate, Path key) throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance(store(name).toFile(), PASSWORD.toCharArray());
+        writePem(certificate, "CERTIFICATE", store.getCertificate(name).getEncoded());
+        writePem(key, "PRIVATE KEY", store.getKey(name, PASSWORD.toCharArray()).getEncoded());
+    }
+
+    private static void writePem(Path file, String label, byte[] der) throws IOException {
+        Files.write(
+                file,
+                List.of(
+                        "-----BEGIN " + label + "-----",
+                        Base64.getMimeEncoder().encodeToString(der),
+                        "-----END " + label + "-----"));
     }
 
     Tls tls(String name) {

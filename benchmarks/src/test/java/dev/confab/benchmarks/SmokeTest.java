@@ -58,6 +58,12 @@ final class SmokeTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldMeasureAClient() throws Exception {
+        assertThat(new ClientCosts(1_000).run(TINY).subList(0, 6)).allSatisfy(SmokeTest::hasFigures);
+    }
+
+    @Test
     void shouldMeasureRegions() throws Exception {
         assertThat(new Regions(2, Duration.ofMillis(10)).run(TINY)).hasSize(4).allSatisfy(SmokeTest::hasFigures);
     }

@@ -2,56 +2,26 @@ package dev.confab.benchmarks.peers;
 
 import dev.confab.benchmarks.Ports;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /** The application of {@code examples/spring}, extracted as in an image. Confined to the main thread. */
 final class SpringExample {
 
-    private static final String MAIN = "dev.confab.examples.spring.CheckoutApplication";
-
-    /** It is left out, because it cannot start without Confab. */
-    private static final String NEEDS_CONFAB = "OperatorController.class";
-
     private final Workspace workspace;
-    private final List<Path> classPath = new ArrayList<>();
+    private final List<Path> classPath;
 
     SpringExample(Workspace workspace) throws IOException {
         Path jar = Peers.inProject("examples/spring/target/checkout.jar");
         if (!Files.exists(jar)) {
             throw new IllegalStateException("the Spring example is not built; run: " + Peers.BUILD_COMMAND);
         }
-        Path home = workspace.directory("spring");
-        if (!Files.exists(home)) {
-            extract(jar, home);
-        }
         this.workspace = workspace;
-        classPath.add(home.resolve("application.jar"));
-        Peers.jars(home.resolve("lib")).stream()
-                .filter(each -> !Peers.isConfab(each))
-                .forEach(classPath::add);
-    }
-
-    private static void extract(Path jar, Path home) throws IOException {
-        try (FileSystem packed = FileSystems.newFileSystem(jar);
-                Stream<Path> files = Files.walk(packed.getPath("BOOT-INF"))) {
-            for (Path file : files.filter(each -> !each.endsWith(NEEDS_CONFAB)).toList()) {
-                Files.copy(
-                        file,
-                        home.resolve(packed.getPath("BOOT-INF").relativize(file).toString()));
-            }
-        }
-        // An archive takes classes only from jars.
-        ToolProvider.findFirst("jar")
-                .orElseThrow()
-                .run(System.out, System.err, "cf", home + "/application.jar", "-C", home + "/classes", ".");
+        this.classPath = SpringFiles.extract(jar, workspace.directory("spring")).withoutConfab();
     }
 
     /** Starts it without Confab's own jars but with their dependencies, and returns the seconds until it accepts traffic. */
@@ -122,13 +92,8 @@ final class SpringExample {
     private MemberProcess launch(List<Path> moreJars, List<String> options, List<String> properties)
             throws IOException {
         List<String> command = new ArrayList<>(options);
-        command.addAll(List.of(
-                MAIN,
-                "--server.address=127.0.0.1",
-                "--server.port=0",
-                "--logging.level.org.springframework.boot.availability=debug",
-                // Turns that line of the log into an answer.
-                "--logging.pattern.console=%replace(%m){'.*ACCEPTING_TRAFFIC.*','= ready'}%n"));
+        command.add(SpringFiles.MAIN);
+        command.addAll(SpringFiles.ARGUMENTS);
         command.addAll(properties);
         return workspace.start(
                 Stream.concat(classPath.stream(), moreJars.stream())
