@@ -5,6 +5,7 @@ import dev.confab.cli.ConnectionSettings;
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.NotJoinedException;
 import dev.confab.cli.ProgramCommand;
+import dev.confab.cli.RefusedException;
 import dev.confab.cli.SettingFlags;
 import dev.confab.cli.node.NodeRunner;
 import dev.confab.internal.json.Json;
@@ -31,6 +32,7 @@ import picocli.CommandLine.Parameters;
             "    --reload '! kill -0 \"$(cat /run/nginx.pid)\" || nginx -s reload'",
             "",
             "That reload passes even if nginx cannot open a port. The scripts in examples/agent find that out.",
+            "With --url and a token, and without seeds or a discovery, the agent is a client: it opens no port.",
             "Several files go into the options file: confab.agent.files[0].to, confab.agent.files[0].key, ...",
             "Whoever may write a file such as nginx.conf can run code as the user of the agent."
         })
@@ -125,6 +127,8 @@ public final class AgentCommand extends ProgramCommand {
             } catch (IllegalStateException e) {
                 if (Thread.interrupted()) {
                     throw new InterruptedException();
+                } else if (confab.isClient() && !(e.getCause() instanceof TimeoutException)) {
+                    throw new RefusedException(String.valueOf(e.getMessage()));
                 } else if (isOnce || !(e.getCause() instanceof TimeoutException)) {
                     throw new NotJoinedException(String.valueOf(e.getMessage()), e);
                 }

@@ -1,12 +1,15 @@
 package dev.confab.cli.agent;
 
+import dev.confab.ClientOptions;
 import dev.confab.ConfabOptions;
 import dev.confab.cli.Connection;
 import dev.confab.cli.ConnectionSettings;
+import dev.confab.cli.TokenSource;
 import dev.confab.cli.node.CommandOptions;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.local.LocalAddresses;
 import dev.confab.internal.local.PodDefaults;
+import dev.confab.internal.options.ClientProperties;
 import dev.confab.internal.options.LayerOptions;
 import dev.confab.internal.options.OptionTable;
 import java.time.Duration;
@@ -21,6 +24,10 @@ final class AgentSettings {
     static final String SPLAY = "agent.splay";
     static final String CHECK_DIRECTORY = "agent.check-directory";
     static final String ALL_LAYERS = "--all-layers";
+    private static final String URL = "url";
+
+    private static final String UNUSED_URL =
+            "--url, because it has seeds or a discovery; to read through the URL, give --seeds= --discovery=";
 
     /** A rollout with the default observation time waits about that long for a node. */
     private static final Duration SPLAY_MAX = Duration.ofMinutes(5);
@@ -31,6 +38,7 @@ final class AgentSettings {
     private final List<ManagedFile> files;
     private final CheckDirectories checkDirectories;
     private final Duration splay;
+    private final boolean isUrlUnused;
 
     /** @throws IllegalArgumentException if an option is missing, or a value is not one that its option takes */
     AgentSettings(ConnectionSettings settings, Map<String, String> labels, boolean isOnce) {
@@ -57,15 +65,16 @@ final class AgentSettings {
         List<Address> others = Stream.concat(settings.findAll("seeds").stream(), source.text("discovery").stream())
                 .map(seed -> Address.parse(seed.substring(seed.indexOf('=') + 1)))
                 .toList();
-        if (others.isEmpty() || source.text("founders").isPresent()) {
+        Optional<ClientOptions> client = others.isEmpty() ? findClient(settings) : Optional.empty();
+        if (client.isEmpty() && (others.isEmpty() || source.text("founders").isPresent())) {
             throw new IllegalArgumentException(
-                    "an agent founds no cluster: give it --seeds or --discovery, and leave out confab.founders");
+                    "an agent founds no cluster: give it --seeds or --discovery, and leave out confab.founders;"
+                            + " or give it --url, for which CONFAB_URL and confab.url do not stand in");
         }
+        this.isUrlUnused = client.isEmpty() && settings.findSaid(URL).isPresent();
         options.node(defaultName(isOnce && source.text("data-directory").isEmpty()))
-                .historyOnDemand(true)
-                .listen(new Address(LocalAddresses.towards(others).orElse("127.0.0.1"), 0).toString())
                 .label("application", namespace.substring(namespace.lastIndexOf('/') + 1));
-        OptionTable.read(source, options, true);
+        client.ifPresentOrElse(found -> ClientProperties.read(source, found, options), () -> readNode(others));
         List<String> mistyped = ignored().stream()
                 .filter(name -> ConnectionSettings.folded(name).startsWith("confabagent"))
                 .toList();
@@ -79,6 +88,22 @@ final class AgentSettings {
         if (isOnce) {
             options.label("agent", "once");
         }
+    }
+
+    private void readNode(List<Address> others) {
+        options.historyOnDemand(true)
+                .listen(new Address(LocalAddresses.towards(others).orElse("127.0.0.1"), 0).toString());
+        OptionTable.read(source, options, true);
+    }
+
+    /** Only the flag counts: a shell may have {@code CONFAB_URL} and an operator's token for other commands. */
+    private Optional<ClientOptions> findClient(ConnectionSettings settings) {
+        if (settings.findSaid(URL).isEmpty()) {
+            return ClientProperties.find(source);
+        }
+        ClientProperties.refuseMember(source, URL);
+        ClientOptions client = ClientProperties.of(source, URL, layers).token(TokenSource.require(settings));
+        return Optional.of(ClientProperties.trusting(source, "url-authority", client));
     }
 
     private LayerOptions readLayers(String namespace, Optional<String> flag) {
@@ -120,6 +145,6 @@ final class AgentSettings {
     }
 
     List<String> ignored() {
-        return source.unread();
+        return Stream.concat(source.unread().stream(), isUrlUnused ? Stream.of(UNUSED_URL) : Stream.empty()).toList();
     }
 }

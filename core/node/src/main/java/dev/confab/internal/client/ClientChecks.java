@@ -24,6 +24,8 @@ public final class ClientChecks {
     private static final Pattern LOOPBACK =
             Pattern.compile("(?i)http://(localhost|127(\\.\\d{1,3}){3}|\\[::1])([:/].*)?");
 
+    private static final int PORT_MAX = 65_535;
+
     private ClientChecks() {}
 
     /** Returns the URL without {@code /v1} and without a slash at the end. */
@@ -32,7 +34,11 @@ public final class ClientChecks {
             throw new IllegalArgumentException(
                     "the URL of a client must be like https://config.acme.example, without a user or a query");
         }
-        return URI.create(text.strip().replaceFirst("(/v1)?/*$", ""));
+        URI url = URI.create(text.strip().replaceFirst("(/v1)?/*$", ""));
+        if (url.getPort() > PORT_MAX) {
+            throw new IllegalArgumentException("the port of " + url + " must be at most " + PORT_MAX);
+        }
+        return url;
     }
 
     /** Returns a credential that reads the file each time. */
@@ -61,13 +67,16 @@ public final class ClientChecks {
         refuse(options.founders() > 0, Name.FOUNDERS);
         refuse(options.backups() != null, "backups");
         refuse(servesHttp, "a status page or the HTTP API");
-        boolean isPlain = client.url().getScheme().equalsIgnoreCase("http");
-        if (isPlain
-                && !options.protection().isInsecure()
-                && !LOOPBACK.matcher(client.url().toString()).matches()) {
+        requireProtected(client.url(), options.protection().isInsecure(), Name.INSECURE);
+    }
+
+    /** @param insecureOption how the user allows plain HTTP: a text or a {@link Name} */
+    public static void requireProtected(URI url, boolean isInsecure, Object insecureOption) {
+        boolean isPlain = url.getScheme().equalsIgnoreCase("http");
+        if (isPlain && !isInsecure && !LOOPBACK.matcher(url.toString()).matches()) {
             throw OptionMessage.illegalArgument(
-                    client.url() + " is beyond this machine, so token and values need https://; or say ",
-                    Name.INSECURE,
+                    url + " is beyond this machine, so token and values need https://; or say ",
+                    insecureOption,
                     " if the network is trusted");
         }
     }

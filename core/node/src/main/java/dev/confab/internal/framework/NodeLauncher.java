@@ -1,9 +1,11 @@
 package dev.confab.internal.framework;
 
+import dev.confab.ClientOptions;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.options.ClientProperties;
 import dev.confab.internal.options.OptionSource;
 import dev.confab.internal.options.OptionTable;
 import dev.confab.internal.text.Log;
@@ -19,11 +21,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts the node that the properties {@code confab.*} describe. What is not set stays as {@link ConfabOptions} has it, but for name and
+ * Starts the node or the client that the properties {@code confab.*} describe. What is not set stays as {@link ConfabOptions} has it, but for name and
  * address: see {@link NodePlace}. Confined to one thread.
  */
 public final class NodeLauncher {
@@ -40,13 +43,37 @@ public final class NodeLauncher {
     private final String node;
     private final @Nullable Duration readyWithin;
     private final boolean hasFounders;
+    private final Optional<ClientOptions> client;
 
     /** @throws IllegalArgumentException if a value is not one that the option takes; the message names the property */
     public NodeLauncher(OptionSource source, String application, Log log) {
         this.source = source;
         this.log = log;
         this.readyWithin = source.find("ready-within", Duration.class).orElse(null);
-        OptionTable.read(source, options, true);
+        this.client = ClientProperties.find(source);
+        this.hasFounders =
+                client.isEmpty() && source.find("founders", Integer.class).isPresent();
+        this.node = client.isPresent() ? readClient(client.get(), application) : readNode(application);
+        options.node(node);
+        setApplicationLabel(application);
+    }
+
+    /** Returns its name. */
+    private String readClient(ClientOptions found, String application) {
+        ClientProperties.read(source, found, options);
+        return source.text("node").orElseGet(() -> NodePlace.nameOf(application));
+    }
+
+    /** Returns its name. */
+    private String readNode(String application) {
+        ClientProperties.refuseTokenWithoutCluster(source);
+        try {
+            OptionTable.read(source, options, true);
+        } catch (IllegalArgumentException e) {
+            throw lacksCertificate()
+                    ? new IllegalArgumentException(e.getMessage() + ". " + ClientProperties.advice(source), e)
+                    : e;
+        }
         NodePlace.Known known = new NodePlace.Known(
                 application,
                 source.text("node").orElse(null),
@@ -54,12 +81,23 @@ public final class NodeLauncher {
                 source.text("advertise").orElse(null),
                 source.text("discovery").orElse(null),
                 source.findList("seeds").orElse(List.of()));
-        this.hasFounders = source.find("founders", Integer.class).isPresent();
         NodePlace place = hasFounders ? NodePlace.ofPod(known) : NodePlace.of(known);
-        this.node = place.name();
-        options.node(place.name());
         place.listen().ifPresent(options::listen);
-        setApplicationLabel(application);
+        return place.name();
+    }
+
+    /** As on a developer's machine, with the file that the application has in its cluster. */
+    private boolean lacksCertificate() {
+        return source.text("tls.key-store")
+                .or(() -> source.text("tls.certificate"))
+                .filter(file -> !new File(file).exists())
+                .isPresent();
+    }
+
+    /** What the node joins, or what the client reads. Applications with the same one and the same name can share it. */
+    public String target() {
+        return client.map(ClientOptions::toString)
+                .orElseGet(() -> source.text("cluster").orElse("confab"));
     }
 
     public String node() {
@@ -127,10 +165,14 @@ public final class NodeLauncher {
         try {
             confab.awaitReady(SILENT_MAX);
         } catch (IllegalStateException e) {
+            if (!(e.getCause() instanceof TimeoutException)) {
+                throw e;
+            }
             log.warn(
-                    "{}; waiting for {} s more. To run without a cluster, set confab.in-memory=true",
+                    "{}; waiting for {} s more. To run without a cluster, set confab.in-memory=true{}",
                     e.getMessage(),
-                    later.toSeconds());
+                    later.toSeconds(),
+                    client.isPresent() ? "" : ". " + ClientProperties.advice(source));
             confab.awaitReady(later);
         }
     }
@@ -146,6 +188,9 @@ public final class NodeLauncher {
                     throw e;
                 }
                 log.warn("the application starts when its node is ready, which waits for: {}", node.waitsFor());
+                if (wait.equals(SILENT_MAX)) {
+                    log.warn("{}", ClientProperties.advice(source));
+                }
             }
         }
         confab.awaitReady(READY_WITHIN); // gives the cluster a moment to confirm a copy from the disk

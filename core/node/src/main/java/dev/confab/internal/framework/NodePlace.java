@@ -103,7 +103,7 @@ record NodePlace(String name, Optional<String> listen) {
                                 + " say in confab.listen where to listen"));
     }
 
-    private static String nameOf(String application) {
+    static String nameOf(String application) {
         String host = LocalAddresses.hostName()
                 .orElseThrow(() -> new IllegalStateException(
                         "this machine should know its own name, but does not; set confab.node"));

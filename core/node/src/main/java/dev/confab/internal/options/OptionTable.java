@@ -25,6 +25,17 @@ public final class OptionTable {
                     .forApplications()
                     .is(
                             "All layers of the application, highest first, if it also reads shared namespaces: confab.namespace, its parents and global in their usual order, with the shared ones among them. At most 16."),
+            Option.of(ClientProperties.URL, String.class)
+                    .forApplications()
+                    .is(
+                            "URL of a node's HTTP API, such as https://config.acme.example. Makes the application a client instead of a node: it opens no port, only reads, and holds only its layers."),
+            Option.of(ClientProperties.TOKEN_FILE, String.class)
+                    .forApplications()
+                    .is(
+                            "File with the client's token, which must have READ on all its layers. It is read for each request, so it can be replaced."),
+            Option.of(ClientProperties.AUTHORITY, String.class)
+                    .forApplications()
+                    .is("PEM file with the certificate authorities to trust for the client's URL, instead of the JVM's."),
             Option.of("cluster=confab", String.class, ConfabOptions.Builder::cluster)
                     .is("Name of the cluster. Nodes of clusters with other names are turned away."),
             Option.of("node", String.class, ConfabOptions.Builder::node)
@@ -51,7 +62,7 @@ public final class OptionTable {
                             "Whether a node that listens beyond loopback without seeds is meant to be a cluster of its own."),
             Option.of("data-directory", String.class, (to, path) -> to.dataDirectory(Path.of(path)))
                     .is(
-                            "Where this node keeps its Raft log and a copy of the configuration. No other node may use it. Without one nothing outlives the process."),
+                            "Where this node keeps its Raft log and a copy of the configuration. No other node may use it. Without one nothing outlives the process. A client keeps its layers there."),
             Option.of("backups", String.class, (to, location) -> to.backups(location))
                     .is(
                             "A directory that all voters share and that outlives them, or s3://bucket/prefix. The leader writes a backup there after changes, and a cluster that is founded begins with the newest one. To turn them off in a running cluster, set none."),
@@ -116,7 +127,7 @@ public final class OptionTable {
                             "File with the secret of the cluster, which lets nodes probe each other with authenticated datagrams."),
             Option.flag("insecure", ConfabOptions.Builder::insecure)
                     .is(
-                            "Whether the node may listen beyond loopback without TLS: whoever reaches the port can read and write everything."),
+                            "Whether the node may listen beyond loopback without TLS: whoever reaches the port can read and write everything. For a client, whether its URL may be http:// beyond loopback."),
             Option.of("voters", Integer.class, ConfabOptions.Builder::voters)
                     .is(
                             "How many voters there should be: 3, 5 or 7. By default as many as there were seeds, 3 at least."),

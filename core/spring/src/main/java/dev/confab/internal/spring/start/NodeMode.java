@@ -13,7 +13,9 @@ public enum NodeMode {
     /** In memory and without initial values, which would decide the conditions of the application that is being built. */
     EMPTY,
     IN_MEMORY,
-    REAL;
+    REAL,
+    /** Reads through the URL in {@code confab.client.url}. */
+    CLIENT;
 
     /** Throws an {@link IllegalStateException} if the application asks for a node and cannot have one. */
     public static NodeMode of(ConfigurableEnvironment environment) {
@@ -32,7 +34,14 @@ public enum NodeMode {
         if (isOnRefresh(DefaultLifecycleProcessor.CHECKPOINT_PROPERTY_NAME)) {
             checkCheckpoint(isInMemory);
         }
-        return isInMemory ? IN_MEMORY : REAL;
+        if (isInMemory) {
+            return IN_MEMORY;
+        }
+        return properties.bind("confab.client.url", String.class).orElse("").isBlank() ? REAL : CLIENT;
+    }
+
+    boolean reachesCluster() {
+        return this == REAL || this == CLIENT;
     }
 
     public static boolean isProcessingAheadOfTime() {

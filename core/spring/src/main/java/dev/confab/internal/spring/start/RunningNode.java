@@ -62,22 +62,23 @@ public final class RunningNode {
      */
     public static @Nullable RunningNode start(
             ConfigurableEnvironment environment, @Nullable ApplicationContext parent) {
+        NodeMode mode = NodeMode.NONE;
         try {
-            NodeMode mode = NodeMode.of(environment);
+            mode = NodeMode.of(environment);
             if (mode == NodeMode.NONE) {
                 return null;
             }
             LayerOptions layers = LayerOptions.read(
                     new BoundOptions(Binder.get(environment)), environment.getRequiredProperty("confab.namespace"));
-            RunningNode node = mode == NodeMode.REAL
-                    ? startReal(environment, layers)
+            RunningNode node = mode.reachesCluster()
+                    ? startReal(mode, environment, layers)
                     : startInMemory(mode, environment, layers, parent);
             environment
                     .getPropertySources()
                     .addAfter(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, node.properties);
             return node;
         } catch (IllegalArgumentException | IllegalStateException | UncheckedIOException e) {
-            throw new NodeStartException(e);
+            throw new NodeStartException(mode, e);
         }
     }
 
@@ -103,20 +104,25 @@ public final class RunningNode {
         return node;
     }
 
-    private static RunningNode startReal(Environment environment, LayerOptions layers) {
+    private static RunningNode startReal(NodeMode mode, Environment environment, LayerOptions layers) {
         if (!InMemoryNodes.location(environment).isEmpty()) {
             LOG.warn("{} has no effect on a real node; it needs confab.in-memory=true", InMemoryNodes.INITIAL_VALUES);
         }
         BoundOptions options = new BoundOptions(Binder.get(environment));
         NodeLauncher launcher = new NodeLauncher(options, environment.getProperty("spring.application.name", ""), LOG);
-        UnreadOptions.in(environment, options.read())
+        UnreadOptions.in(environment, options.read(), mode)
                 .forEach(name -> LOG.warn(
                         "{} has no effect: there is no such option, or it needs another that is not set", name));
         SharedNodes.Identity identity =
-                new SharedNodes.Identity(options.text("cluster").orElse("confab"), launcher.node());
+                new SharedNodes.Identity(launcher.target(), launcher.node());
         Confab confab = SharedNodes.acquire(identity, launcher.hasFounders(), launcher::start);
-        Lease lease = new Lease(confab, () -> launcher.awaitReady(confab), () -> SharedNodes.release(identity));
-        return hold(NodeMode.REAL, lease, layers, environment);
+        return hold(
+                mode,
+                confab,
+                layers,
+                environment,
+                () -> launcher.awaitReady(confab),
+                () -> SharedNodes.release(identity));
     }
 
     private static RunningNode hold(NodeMode mode, Lease lease, LayerOptions options, Environment environment) {
@@ -147,7 +153,7 @@ public final class RunningNode {
         beans.registerDisposableBean(NODE_BEAN, onDestroy);
         if (properties.isExact()) {
             ExactExpressions.addTo(context, properties);
-        } else if (mode == NodeMode.REAL) {
+        } else if (mode.reachesCluster()) {
             warnIfExactValuesIsUnset(context);
         }
     }

@@ -12,7 +12,7 @@ public final class SharedNodes {
 
     private static final Map<Identity, SharedNode> NODES = new HashMap<>();
 
-    /** What is unique: a cluster has one node of a name. */
+    /** What is unique: a cluster has one node of a name. For a client, its URL and layers take the place of the cluster. */
     public record Identity(String cluster, String node) {}
 
     private static final class SharedNode {

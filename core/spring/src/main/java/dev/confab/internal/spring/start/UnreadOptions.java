@@ -1,9 +1,11 @@
 package dev.confab.internal.spring.start;
 
+import dev.confab.internal.options.OptionTable;
 import dev.confab.internal.spring.source.LogProperties;
 import dev.confab.internal.text.ValueSyntax;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -40,7 +42,10 @@ final class UnreadOptions {
      *
      * @param read what the node has asked for; of a map its name
      */
-    static List<String> in(Environment environment, Set<ConfigurationPropertyName> read) {
+    static List<String> in(Environment environment, Set<ConfigurationPropertyName> read, NodeMode mode) {
+        List<ConfigurationPropertyName> expected = Stream.of(read.stream(), OF_THE_APPLICATION.stream(), leftUnread(mode))
+                .flatMap(Function.identity())
+                .toList();
         UnboundElementsSourceFilter files = new UnboundElementsSourceFilter();
         return StreamSupport.stream(
                         ConfigurationPropertySources.get(environment).spliterator(), false)
@@ -49,10 +54,17 @@ final class UnreadOptions {
                 .map(IterableConfigurationPropertySource.class::cast)
                 .flatMap(IterableConfigurationPropertySource::stream)
                 .filter(ALL::isAncestorOf)
-                .filter(name -> Stream.concat(read.stream(), OF_THE_APPLICATION.stream())
+                .filter(name -> expected.stream()
                         .noneMatch(known -> known.equals(name) || known.isAncestorOf(name)))
                 .map(ConfigurationPropertyName::toString)
                 .distinct()
                 .toList();
+    }
+
+    /** One file may serve an application as a node and as a client. */
+    private static Stream<ConfigurationPropertyName> leftUnread(NodeMode mode) {
+        return OptionTable.ALL.stream()
+                .filter(option -> mode == NodeMode.CLIENT && !option.isForApplications())
+                .map(option -> ConfigurationPropertyName.of(OptionTable.PREFIX + option.name()));
     }
 }

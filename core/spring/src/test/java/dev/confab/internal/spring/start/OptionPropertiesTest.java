@@ -38,6 +38,7 @@ final class OptionPropertiesTest {
     private static final Map<String, String> RENAMED = Map.of(
             "history-on-demand", "history.on-demand",
             "bundle-resource", "bundle",
+            "client", "client.url",
             "history", "history.enabled",
             "http-api", "http-api.listen",
             "label", "labels",
@@ -120,6 +121,10 @@ final class OptionPropertiesTest {
                         new Recorder(Set.of("http-api.listen", "http-api.console", "http-api.login.issuer"), read)))
                 .hasMessageContaining("needs an issuer");
         options(new Recorder(Set.of("http-api.listen", "http-api.console"), read));
+        assertThatThrownBy(() -> options(
+                        new Recorder(Set.of("namespace", "client.url", "client.token-file", "client.authority"), read)))
+                .hasMessageContaining("confab.client.authority must be a PEM file");
+        read.removeAll(OF_THE_APPLICATION);
         return read;
     }
 
@@ -137,7 +142,7 @@ final class OptionPropertiesTest {
             return set.contains(option)
                     ? new ConfigurationProperty(
                             name,
-                            Map.of("http-api.listen", "127.0.0.1:0", "http-api.console", "true")
+                            Map.of("http-api.listen", "127.0.0.1:0", "http-api.console", "true", "client.url", "http://127.0.0.1:1")
                                     .getOrDefault(option, "missing"),
                             null)
                     : null;

@@ -133,7 +133,7 @@ final class SecurityPropertiesTest {
 
         yaml("confab.tokens: []");
         assertThat(node().tokenIssuers()).isEmpty();
-        assertThat(UnreadOptions.in(environment, read())).isEmpty();
+        assertThat(UnreadOptions.in(environment, read(), NodeMode.REAL)).isEmpty();
     }
 
     @Test
@@ -156,7 +156,7 @@ final class SecurityPropertiesTest {
     void shouldReportAMisspeltPropertyOfAnIssuer() throws IOException {
         yaml(TWO_ISSUERS.replace("groups-claim", "group-claim"));
 
-        assertThat(UnreadOptions.in(environment, read())).containsExactly("confab.tokens[1].group-claim");
+        assertThat(UnreadOptions.in(environment, read(), NodeMode.REAL)).containsExactly("confab.tokens[1].group-claim");
     }
 
     /** Takes precedence over what is there. */

@@ -97,7 +97,7 @@ final class UnsealPropertiesTest {
         ConfigurationPropertySources.attach(environment);
         BoundOptions bound = new BoundOptions(Binder.get(environment));
         NodeLauncher properties = new NodeLauncher(bound, "orders", Log.of(NodeLauncher.class));
-        assertThat(UnreadOptions.in(environment, bound.read())).isEmpty();
+        assertThat(UnreadOptions.in(environment, bound.read(), NodeMode.REAL)).isEmpty();
         return ((NodeOptions) Objects.requireNonNull(ReflectionTestUtils.getField(properties.options(), "node")))
                 .keyring();
     }
