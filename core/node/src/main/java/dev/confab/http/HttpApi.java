@@ -67,10 +67,26 @@ public final class HttpApi {
      * @throws IllegalArgumentException if an argument is not as described, or the file has another name already
      */
     public HttpApi token(String name, Path file, Right right, String... prefixes) {
-        TokenFile token = new TokenFile(name, file, right, List.of(prefixes));
+        return with(new TokenFile(name, file, right, List.of(prefixes)));
+    }
+
+    /**
+     * As {@link #token}, for one application, such as a {@linkplain dev.confab.ClientOptions client}. The tokens may read that namespace,
+     * its parents, {@code global} and the added layers, and nothing below any of them.
+     *
+     * @param namespace the application's, such as {@code prod/orders}
+     * @param addedLayers in any order; they bring no parents
+     * @throws IllegalArgumentException if an argument is not as described, or the file has another name already
+     */
+    public HttpApi layersToken(String name, Path file, String namespace, String... addedLayers) {
+        return with(TokenFile.ofLayers(name, file, namespace, List.of(addedLayers)));
+    }
+
+    private HttpApi with(TokenFile token) {
         if (options.tokens().stream()
-                .anyMatch(other -> other.name().equals(name) != other.file().equals(file))) {
-            throw new IllegalArgumentException("the name " + name + " or the file " + file
+                .anyMatch(other ->
+                        other.name().equals(token.name()) != other.file().equals(token.file()))) {
+            throw new IllegalArgumentException("the name " + token.name() + " or the file " + token.file()
                     + " is already used by another token; give each token a name and a file of its own");
         }
         List<TokenFile> tokens =

@@ -61,7 +61,8 @@ public final class NodeCommand extends ProgramCommand {
             .add(
                     API + "tokens",
                     OptionSpec.builder("--http-api-token").type(List.class).paramLabel("NAME=FILE,RIGHT,PREFIX"),
-                    "Accept the tokens of that file, such as ci=ci.token,WRITE,prod,staging; may be repeated.")
+                    "Accept the tokens of that file, such as ci=ci.token,WRITE,prod,staging; may be repeated."
+                            + " With LAYERS as the right, as in orders=orders.token,LAYERS,prod/orders, they read only the layers of that application.")
             .add(
                     API + "proposals",
                     OptionSpec.builder("--proposals").type(String.class).paramLabel("ROOT"),

@@ -2,6 +2,7 @@ package dev.confab.internal.api;
 
 import dev.confab.Author;
 import dev.confab.access.AccessMode;
+import dev.confab.access.ExactRead;
 import dev.confab.access.Grant;
 import dev.confab.access.InvalidTokenException;
 import dev.confab.access.Right;
@@ -30,6 +31,14 @@ interface ApiCaller {
         List<String> principals = principals();
         return Grants.of(state).all().stream()
                 .filter(grant -> principals.contains(grant.principal()))
+                .toList();
+    }
+
+    /** The caller's exact reads; scans all of them. */
+    default List<ExactRead> exactReads(State state) {
+        List<String> principals = principals();
+        return Grants.of(state).exactReads().stream()
+                .filter(read -> principals.contains(read.principal()))
                 .toList();
     }
 

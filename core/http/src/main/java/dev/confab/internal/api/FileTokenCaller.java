@@ -2,10 +2,12 @@ package dev.confab.internal.api;
 
 import dev.confab.Author;
 import dev.confab.Confab;
+import dev.confab.access.ExactRead;
 import dev.confab.access.Grant;
 import dev.confab.access.InvalidTokenException;
 import dev.confab.access.Right;
 import dev.confab.internal.frontend.TokenFile;
+import dev.confab.internal.frontend.TokenFile.Reach;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.State;
 import java.util.List;
@@ -29,7 +31,9 @@ record FileTokenCaller(Confab confab, Node node, List<TokenFile> rights, Boolean
     public Optional<Problem> denial(State state, Right right, String namespace) {
         if (rights.stream().noneMatch(token -> token.allows(right, namespace))) {
             String has = rights.stream()
-                    .map(token -> token.right() + " on " + String.join(", ", token.prefixes()))
+                    .map(token -> token.right()
+                            + (token.reach() == Reach.EXACT ? " on exactly " : " on ")
+                            + String.join(", ", token.namespaces()))
                     .collect(Collectors.joining(" and "));
             String detail = "the token " + name() + " needs " + right + " on "
                     + (namespace.equals(Grant.EVERYTHING) ? "everything" : namespace) + ", but has " + has
@@ -44,8 +48,19 @@ record FileTokenCaller(Confab confab, Node node, List<TokenFile> rights, Boolean
     @Override
     public List<Grant> grants(State state) {
         return rights.stream()
-                .flatMap(token -> token.prefixes().stream()
+                .filter(token -> token.reach() == Reach.BELOW)
+                .flatMap(token -> token.namespaces().stream()
                         .map(prefix -> new Grant(principals().get(0), prefix, token.right())))
+                .toList();
+    }
+
+    @Override
+    public List<ExactRead> exactReads(State state) {
+        return rights.stream()
+                .filter(token -> token.reach() == Reach.EXACT)
+                .flatMap(token -> token.namespaces().stream())
+                .distinct()
+                .map(namespace -> new ExactRead(principals().get(0), namespace))
                 .toList();
     }
 

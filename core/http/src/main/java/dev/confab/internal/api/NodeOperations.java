@@ -4,7 +4,6 @@ import dev.confab.access.Right;
 import dev.confab.internal.api.message.AccessMessages.CallerView;
 import dev.confab.internal.api.message.BrowseMessages.RightView;
 import dev.confab.internal.api.message.NodeMessages.HeadView;
-import dev.confab.internal.state.access.Grants;
 import dev.confab.model.Limit;
 import java.util.Optional;
 
@@ -18,9 +17,7 @@ final class NodeOperations {
                 call.caller().principals(),
                 call.caller().displayName(),
                 call.caller().grants(call.state()),
-                Grants.of(call.state()).exactReads().stream()
-                        .filter(read -> call.caller().principals().contains(read.principal()))
-                        .toList());
+                call.caller().exactReads(call.state()));
     }
 
     static Record head(Call call) {

@@ -95,6 +95,36 @@ final class ApiOptionsTest {
     }
 
     @Test
+    void shouldGiveATokenExactlyTheLayersOfOneApplication() {
+        TokenFile token =
+                tokens("orders=token, layers, prod/acme/orders, shared/db,prod").get(0);
+
+        assertThat(List.of("prod/acme/orders", "prod/acme", "prod", "global", "shared/db"))
+                .containsExactlyElementsOf(token.namespaces())
+                .allMatch(name -> token.allows(Right.READ, name))
+                .noneMatch(name -> token.allows(Right.WRITE, name))
+                .noneMatch(name -> token.allows(Right.READ, name + "/") || token.allows(Right.READ, name + "/other"));
+        assertThat(List.of("shared", "*")).noneMatch(name -> token.allows(Right.READ, name));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*", "prod/*", "prod,*", ",prod", "prod,", "prod/", ".confab/schemas/prod"})
+    void shouldRefuseLayersThatAreNoNamespaces(String layers) {
+        assertThatThrownBy(() -> tokens("orders=token,LAYERS," + layers)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void shouldTakeLayersAfterARightForAPrefix() {
+        assertThat(tokens("ci=token,READ,layers,prod"))
+                .containsExactly(new TokenFile("ci", FILE, Right.READ, List.of("layers", "prod")));
+    }
+
+    private static List<TokenFile> tokens(String text) {
+        return options(Map.of("http-api.listen", "127.0.0.1:7602", "http-api.tokens", text))
+                .tokens();
+    }
+
+    @Test
     void shouldKeepTheRootOfProposalsAndRefuseAMalformedOne() {
         HttpApi api = HttpApi.on("127.0.0.1:7602");
         HttpApi withLogin = api.console()

@@ -2,7 +2,9 @@ package dev.confab.internal.frontend;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.confab.access.Grant;
 import dev.confab.access.Right;
+import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.state.access.GrantNames;
 import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.text.Escapes;
@@ -15,9 +17,10 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A file of bearer tokens, and one right that they have. Immutable. */
-public record TokenFile(String name, Path file, Right right, List<String> prefixes) {
+public record TokenFile(String name, Path file, Right right, List<String> namespaces, TokenFile.Reach reach) {
     private static final int CHARS_MIN = 32;
     private static final int BYTES_MAX = 64 * 1024;
     private static final Pattern NAME = Pattern.compile("[\\w.@-]{1,64}");
@@ -25,21 +28,49 @@ public record TokenFile(String name, Path file, Right right, List<String> prefix
     /** RFC 6750, section 2.1. */
     private static final Pattern TOKEN = Pattern.compile("[\\w.~+/-]{" + CHARS_MIN + ",}+=*");
 
+    /** Where the right counts. */
+    public enum Reach {
+        /** In the namespaces and all below them, as a grant. */
+        BELOW,
+        /** Only in the namespaces themselves, as an exact read. */
+        EXACT
+    }
+
     public TokenFile {
         Objects.requireNonNull(file, "file");
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "the name of a token must be 1 to 64 characters of A-Z a-z 0-9 . _ @ -, was " + Escapes.json(name));
         }
-        if (right.includes(Right.ADMIN) || prefixes.isEmpty()) {
+        if (right.includes(Right.ADMIN) || namespaces.isEmpty()) {
             throw new IllegalArgumentException("the token " + name
-                    + " must have READ, WRITE or SCHEMA on at least one prefix, had " + right + " on " + prefixes);
+                    + " must have READ, WRITE or SCHEMA on at least one prefix, had " + right + " on " + namespaces);
         }
-        prefixes.forEach(GrantNames::requireNamespace);
+        namespaces.forEach(GrantNames::requireNamespace);
+    }
+
+    public TokenFile(String name, Path file, Right right, List<String> prefixes) {
+        this(name, file, right, prefixes, Reach.BELOW);
+    }
+
+    /** Returns exact reads on the namespace, its parents, {@code global} and the added layers. */
+    public static TokenFile ofLayers(String name, Path file, String namespace, List<String> added) {
+        List<String> layers = Stream.concat(LayerList.usual(namespace).stream(), added.stream())
+                .distinct()
+                .toList();
+        if (namespace.isEmpty() || layers.stream().anyMatch(layer -> layer.contains(Grant.EVERYTHING))) {
+            throw new IllegalArgumentException("the token " + name
+                    + " must name an application's namespace and its added layers, without a wildcard, had " + layers
+                    + "; for all below a namespace, give it READ instead");
+        }
+        return new TokenFile(name, file, Right.READ, layers, Reach.EXACT);
     }
 
     public boolean allows(Right wanted, String namespace) {
-        return right.includes(wanted) && prefixes.stream().anyMatch(prefix -> Grants.covers(prefix, namespace));
+        return right.includes(wanted)
+                && (reach == Reach.EXACT
+                        ? namespaces.contains(namespace)
+                        : namespaces.stream().anyMatch(prefix -> Grants.covers(prefix, namespace)));
     }
 
     /** Returns the tokens that the file has now, or throws an {@link IllegalStateException} that quotes none. Blocks on the disk. */

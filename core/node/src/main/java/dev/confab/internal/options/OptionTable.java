@@ -153,7 +153,7 @@ public final class OptionTable {
                     .is("Whether the HTTP API may listen beyond loopback without TLS, as behind a proxy that has it."),
             Option.of("http-api.tokens", TEXTS)
                     .is(
-                            "Files of bearer tokens, each as NAME=FILE,RIGHT,PREFIX, such as ci=/run/secrets/ci,WRITE,prod/acme. The prefix * is everything."),
+                            "Files of bearer tokens, each as NAME=FILE,RIGHT,PREFIX, such as ci=/run/secrets/ci,WRITE,prod/acme. The prefix * is everything. NAME=FILE,LAYERS,NAMESPACE reads only the layers of one application; added layers may follow."),
             Option.of("http-api.console=false", Boolean.class)
                     .is("Whether the HTTP API's port also serves the console, at /console/."),
             Option.of("http-api.proposals", String.class)
