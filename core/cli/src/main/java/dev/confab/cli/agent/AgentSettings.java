@@ -145,6 +145,7 @@ final class AgentSettings {
     }
 
     List<String> ignored() {
-        return Stream.concat(source.unread().stream(), isUrlUnused ? Stream.of(UNUSED_URL) : Stream.empty()).toList();
+        return Stream.concat(source.unread().stream(), isUrlUnused ? Stream.of(UNUSED_URL) : Stream.empty())
+                .toList();
     }
 }

@@ -52,8 +52,9 @@ public final class ClientProperties {
                 .orElse(false);
         ClientChecks.requireProtected(checked, isInsecure, source.spelling("insecure") + "=true");
         String tokenFile = text(source, TOKEN_FILE)
-                .orElseThrow(() -> new IllegalArgumentException(source.spelling(URL) + " needs "
-                        + source.spelling(TOKEN_FILE) + ", a file with a token that may read the application's layers"));
+                .orElseThrow(() ->
+                        new IllegalArgumentException(source.spelling(URL) + " needs " + source.spelling(TOKEN_FILE)
+                                + ", a file with a token that may read the application's layers"));
         ClientOptions client = of(source, URL, LayerOptions.read(source, source.require("namespace")))
                 .tokenFile(source.made(TOKEN_FILE, () -> Path.of(tokenFile)));
         return Optional.of(trusting(source, AUTHORITY, client));

@@ -35,7 +35,8 @@ public final class OptionTable {
                             "File with the client's token, which must have READ on all its layers. It is read for each request, so it can be replaced."),
             Option.of(ClientProperties.AUTHORITY, String.class)
                     .forApplications()
-                    .is("PEM file with the certificate authorities to trust for the client's URL, instead of the JVM's."),
+                    .is(
+                            "PEM file with the certificate authorities to trust for the client's URL, instead of the JVM's."),
             Option.of("cluster=confab", String.class, ConfabOptions.Builder::cluster)
                     .is("Name of the cluster. Nodes of clusters with other names are turned away."),
             Option.of("node", String.class, ConfabOptions.Builder::node)

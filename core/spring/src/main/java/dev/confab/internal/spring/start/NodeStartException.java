@@ -8,7 +8,10 @@ public final class NodeStartException extends RuntimeException {
     private final NodeMode mode;
 
     NodeStartException(NodeMode mode, RuntimeException cause) {
-        super("the Confab " + (mode == NodeMode.CLIENT ? "client" : "node") + " of this application did not start: " + cause.getMessage(), cause);
+        super(
+                "the Confab " + (mode == NodeMode.CLIENT ? "client" : "node") + " of this application did not start: "
+                        + cause.getMessage(),
+                cause);
         this.mode = mode;
     }
 

@@ -113,8 +113,7 @@ public final class RunningNode {
         UnreadOptions.in(environment, options.read(), mode)
                 .forEach(name -> LOG.warn(
                         "{} has no effect: there is no such option, or it needs another that is not set", name));
-        SharedNodes.Identity identity =
-                new SharedNodes.Identity(launcher.target(), launcher.node());
+        SharedNodes.Identity identity = new SharedNodes.Identity(launcher.target(), launcher.node());
         Confab confab = SharedNodes.acquire(identity, launcher.hasFounders(), launcher::start);
         return hold(
                 mode,

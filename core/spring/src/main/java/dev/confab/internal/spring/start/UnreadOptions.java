@@ -43,7 +43,8 @@ final class UnreadOptions {
      * @param read what the node has asked for; of a map its name
      */
     static List<String> in(Environment environment, Set<ConfigurationPropertyName> read, NodeMode mode) {
-        List<ConfigurationPropertyName> expected = Stream.of(read.stream(), OF_THE_APPLICATION.stream(), leftUnread(mode))
+        List<ConfigurationPropertyName> expected = Stream.of(
+                        read.stream(), OF_THE_APPLICATION.stream(), leftUnread(mode))
                 .flatMap(Function.identity())
                 .toList();
         UnboundElementsSourceFilter files = new UnboundElementsSourceFilter();
@@ -54,8 +55,7 @@ final class UnreadOptions {
                 .map(IterableConfigurationPropertySource.class::cast)
                 .flatMap(IterableConfigurationPropertySource::stream)
                 .filter(ALL::isAncestorOf)
-                .filter(name -> expected.stream()
-                        .noneMatch(known -> known.equals(name) || known.isAncestorOf(name)))
+                .filter(name -> expected.stream().noneMatch(known -> known.equals(name) || known.isAncestorOf(name)))
                 .map(ConfigurationPropertyName::toString)
                 .distinct()
                 .toList();

@@ -142,7 +142,13 @@ final class OptionPropertiesTest {
             return set.contains(option)
                     ? new ConfigurationProperty(
                             name,
-                            Map.of("http-api.listen", "127.0.0.1:0", "http-api.console", "true", "client.url", "http://127.0.0.1:1")
+                            Map.of(
+                                            "http-api.listen",
+                                            "127.0.0.1:0",
+                                            "http-api.console",
+                                            "true",
+                                            "client.url",
+                                            "http://127.0.0.1:1")
                                     .getOrDefault(option, "missing"),
                             null)
                     : null;

@@ -156,7 +156,8 @@ final class SecurityPropertiesTest {
     void shouldReportAMisspeltPropertyOfAnIssuer() throws IOException {
         yaml(TWO_ISSUERS.replace("groups-claim", "group-claim"));
 
-        assertThat(UnreadOptions.in(environment, read(), NodeMode.REAL)).containsExactly("confab.tokens[1].group-claim");
+        assertThat(UnreadOptions.in(environment, read(), NodeMode.REAL))
+                .containsExactly("confab.tokens[1].group-claim");
     }
 
     /** Takes precedence over what is there. */
