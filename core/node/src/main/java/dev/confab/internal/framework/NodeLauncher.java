@@ -3,6 +3,7 @@ package dev.confab.internal.framework;
 import dev.confab.ClientOptions;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.internal.gossip.transport.PortInUseException;
 import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.options.ClientProperties;
@@ -40,6 +41,7 @@ public final class NodeLauncher {
     private final OptionSource source;
     private final Log log;
     private final ConfabOptions.Builder options = ConfabOptions.builder();
+    private final NodePlace.Known known;
     private final String node;
     private final @Nullable Duration readyWithin;
     private final boolean hasFounders;
@@ -50,31 +52,8 @@ public final class NodeLauncher {
         this.source = source;
         this.log = log;
         this.readyWithin = source.find("ready-within", Duration.class).orElse(null);
-        this.client = ClientProperties.find(source);
-        this.hasFounders =
-                client.isEmpty() && source.find("founders", Integer.class).isPresent();
-        this.node = client.isPresent() ? readClient(client.get(), application) : readNode(application);
-        options.node(node);
-        setApplicationLabel(application);
-    }
-
-    /** Returns its name. */
-    private String readClient(ClientOptions found, String application) {
-        ClientProperties.read(source, found, options);
-        return source.text("node").orElseGet(() -> NodePlace.nameOf(application));
-    }
-
-    /** Returns its name. */
-    private String readNode(String application) {
-        ClientProperties.refuseTokenWithoutCluster(source);
-        try {
-            OptionTable.read(source, options, true);
-        } catch (IllegalArgumentException e) {
-            throw lacksCertificate()
-                    ? new IllegalArgumentException(e.getMessage() + ". " + ClientProperties.advice(source), e)
-                    : e;
-        }
-        NodePlace.Known known = new NodePlace.Known(
+        OptionTable.read(source, options, true);
+        this.known = new NodePlace.Known(
                 application,
                 source.text("node").orElse(null),
                 source.text("listen").orElse(null),
@@ -115,7 +94,11 @@ public final class NodeLauncher {
 
     /** The application counts as starting until it adds its bean container to the node. */
     public Confab start() {
-        return (Confab) NodeAccess.CONFAB.get().startForBeans(options());
+        try {
+            return (Confab) NodeAccess.CONFAB.get().startForBeans(options());
+        } catch (PortInUseException e) {
+            throw hasFounders ? e : NodePlace.explained(known, e);
+        }
     }
 
     /** Starts a node in memory with the values of a file or directory, which may be on the class path; with none for the empty text. */

@@ -3,8 +3,11 @@ package dev.confab.internal.framework;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Seed;
+import dev.confab.internal.gossip.transport.FailureText;
+import dev.confab.internal.gossip.transport.PortInUseException;
 import dev.confab.internal.local.LocalAddresses;
 import dev.confab.internal.local.PodDefaults;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -65,6 +68,21 @@ record NodePlace(String name, Optional<String> listen) {
     static NodePlace ofPod(Known known) {
         String name = known.node() != null ? known.node() : PodDefaults.name().name();
         return new NodePlace(name, Optional.ofNullable(known.listen()));
+    }
+
+    /** Adds advice if the port that is in use was taken from a seed, which may be a tunnel to another machine. */
+    static UncheckedIOException explained(Known known, PortInUseException failure) {
+        if (known.listen() != null) {
+            return failure;
+        }
+        return own(known)
+                .map(seed -> new UncheckedIOException(
+                        "the seed " + seed.address()
+                                + " is on this machine, so this node took it for its own address, but"
+                                + " that port is in use. If another node has it, set confab.listen to a free port. "
+                                + FailureText.THROUGH_A_TUNNEL,
+                        failure.getCause()))
+                .orElse(failure);
     }
 
     private static Optional<Seed> own(Known known) {

@@ -3,6 +3,8 @@ package dev.confab.internal.framework;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.internal.gossip.transport.PortInUseException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -40,6 +42,17 @@ final class NodePlaceTest {
         NodePlace place = NodePlace.of(new NodePlace.Known("orders", null, null, null, "localhost:7605", List.of()));
 
         assertThat(place.listen().orElseThrow()).endsWith(":7605").doesNotStartWith("localhost");
+    }
+
+    @Test
+    void shouldPointToAUrlIfThePortOfASeedOnThisMachineIsInUse() {
+        PortInUseException inUse = new PortInUseException("in use", new BindException());
+        List<String> seeds = List.of("127.0.0.1:7601");
+
+        assertThat(NodePlace.explained(new NodePlace.Known("orders", null, null, null, null, seeds), inUse))
+                .hasMessageContainingAll("the seed 127.0.0.1:7601", "tunnel", "confab.client.url");
+        assertThat(NodePlace.explained(new NodePlace.Known("orders", null, seeds.get(0), null, null, seeds), inUse))
+                .isSameAs(inUse);
     }
 
     @Test

@@ -67,7 +67,7 @@ public final class ConnectionFailures {
                 && firstReached != null
                 && nanoTime.getAsLong() - firstReachedNanos >= CONNECT_BACK_MAX.toNanos()) {
             texts.add("this node reached " + firstReached + ", but no node can connect back to it at " + advertised
-                    + "; " + FailureText.USUAL_CAUSES);
+                    + "; " + FailureText.USUAL_CAUSES + ". " + FailureText.THROUGH_A_TUNNEL);
         }
         return texts;
     }

@@ -17,6 +17,11 @@ public final class FailureText {
     public static final String USUAL_CAUSES =
             "the usual causes are a wrong address or advertise, a firewall or network policy, and a proxy or sidecar in between";
 
+    /** Nodes connect back to a member, which a tunnel does not allow. */
+    public static final String THROUGH_A_TUNNEL =
+            "Nobody can join through a tunnel or a forwarded port; use the URL of a node's HTTP API in place of seeds:"
+                    + " --url for a command, confab.client.url for an application";
+
     static final String TLS_ON_BOTH_SIDES =
             "configure TLS on both sides or on neither, and exclude the port from any proxy or sidecar in between";
 

@@ -73,11 +73,16 @@ final class PortBinder {
     }
 
     private static UncheckedIOException cannotBind(Address listen, Throwable cause) {
-        String why = String.valueOf(cause.getMessage());
-        String message = SocketErrors.isPortInUse(cause)
-                ? "port " + listen.port() + " on " + listen.host()
-                        + " is in use; stop the other process or choose another port with listen(...)"
-                : "cannot listen on " + listen + ": " + why + "; give listen(...) an address of this machine";
-        return new UncheckedIOException(message, cause instanceof IOException io ? io : new IOException(cause));
+        IOException io = cause instanceof IOException same ? same : new IOException(cause);
+        if (SocketErrors.isPortInUse(cause)) {
+            return new PortInUseException(
+                    "port " + listen.port() + " on " + listen.host()
+                            + " is in use; stop the other process or choose another port with listen(...)",
+                    io);
+        }
+        return new UncheckedIOException(
+                "cannot listen on " + listen + ": " + cause.getMessage()
+                        + "; give listen(...) an address of this machine",
+                io);
     }
 }

@@ -45,7 +45,10 @@ final class ConnectionFailuresTest {
     void shouldSayThatNobodyConnectsBack() {
         failures.onDialled(PEER);
         now += ConnectionFailures.CONNECT_BACK_MAX.toNanos();
-        assertThat(failures.ofThisNode()).singleElement().asString().contains("connect back to it at 10.0.0.1:7600");
+        assertThat(failures.ofThisNode())
+                .singleElement()
+                .asString()
+                .contains("connect back to it at 10.0.0.1:7600", "--url", "confab.client.url");
 
         failures.onInboundOpened(PEER);
         assertThat(failures.ofThisNode()).isEmpty();
