@@ -40,7 +40,7 @@ public final class Layers {
      * A package that is not listed counts as part of its parent.
      */
     private static final List<Set<String>> INTERNAL = List.of(
-            Set.of("access", "disk", "text"),
+            Set.of("access", "disk", "proxy", "text"),
             Set.of("supervision"),
             Set.of("concurrent", "gossip.wire", "journal", "schema"),
             Set.of("gossip.broadcast", "gossip.membership", "gossip.transport", "state", "validation"),

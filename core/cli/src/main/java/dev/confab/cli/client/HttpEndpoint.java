@@ -7,6 +7,7 @@ import dev.confab.cli.RefusedException;
 import dev.confab.cli.TokenSource;
 import dev.confab.internal.api.ApiLimits;
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.client.ApiUrl;
 import dev.confab.internal.client.Authority;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
@@ -30,8 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
@@ -205,19 +204,16 @@ public final class HttpEndpoint implements Endpoint {
     }
 
     private static String checked(String url, ConnectionSettings settings) {
-        Matcher parts = Pattern.compile("(?i)(https?)://(\\[[\\w:.]+]|[a-z0-9.-]+)(:\\d{1,5})?(/[\\w.~%/:-]*)?")
-                .matcher(url.strip());
-        if (!parts.matches()) { // it may have a password, so it is not quoted
+        URI parsed = ApiUrl.parse("--url", url);
+        if (parsed.getHost() == null) { // HttpClient takes no other
             throw new IllegalArgumentException(
-                    "--url must be like https://confab.example:7602, without a user or a query");
+                    "--url must be like https://confab.example:7602, with a host of letters, digits, dots and hyphens");
         }
         boolean isInsecure = settings.find("insecure").filter("true"::equals).isPresent();
-        if (parts.group(1).equalsIgnoreCase("http")
-                && !isInsecure
-                && !ListenAddress.isLoopback(parts.group(2) + ":0")) {
+        if (ApiUrl.isPlain(parsed) && !isInsecure && !ListenAddress.isLoopback(parsed.getHost() + ":0")) {
             throw new IllegalArgumentException(
                     "--url is beyond this machine, so the token needs https://; or --insecure if the network is trusted");
         }
-        return url.strip().replaceFirst("(/v1)?/*$", "");
+        return parsed.toString();
     }
 }

@@ -12,33 +12,15 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
 
 /** Checks the options of a client. Each method throws an {@link IllegalArgumentException} that says what to do. */
 public final class ClientChecks {
-
-    private static final Pattern URL =
-            Pattern.compile("(?i)https?://(\\[[\\w:.]+]|[a-z0-9._-]+)(:\\d{1,5})?(/[\\w.~%/:-]*)?");
-
-    /** By the name alone: a resolver may not answer in an outage, and may answer differently later. */
-    private static final Pattern LOOPBACK =
-            Pattern.compile("(?i)http://(localhost|127(\\.\\d{1,3}){3}|\\[::1])([:/].*)?");
-
-    private static final int PORT_MAX = 65_535;
 
     private ClientChecks() {}
 
     /** Returns the URL without {@code /v1} and without a slash at the end. */
     public static URI url(String text) {
-        if (!URL.matcher(text.strip()).matches()) { // it may have a password, so it is not quoted
-            throw new IllegalArgumentException(
-                    "the URL of a client must be like https://config.acme.example, without a user or a query");
-        }
-        URI url = URI.create(text.strip().replaceFirst("(/v1)?/*$", ""));
-        if (url.getPort() > PORT_MAX) {
-            throw new IllegalArgumentException("the port of " + url + " must be at most " + PORT_MAX);
-        }
-        return url;
+        return ApiUrl.parse("the URL of a client", text);
     }
 
     /** Returns a credential that reads the file each time. */
@@ -67,13 +49,7 @@ public final class ClientChecks {
         refuse(options.founders() > 0, Name.FOUNDERS);
         refuse(options.backups() != null, "backups");
         refuse(servesHttp, "a status page or the HTTP API");
-        requireProtected(client.url(), options.protection().isInsecure(), Name.INSECURE);
-    }
-
-    /** @param insecureOption how the user allows plain HTTP: a text or a {@link Name} */
-    public static void requireProtected(URI url, boolean isInsecure, Object insecureOption) {
-        boolean isPlain = url.getScheme().equalsIgnoreCase("http");
-        if (isPlain && !isInsecure && !LOOPBACK.matcher(url.toString()).matches()) {
+        if (ApiUrl.isPlain(client.url()) && !options.protection().isInsecure() && !ApiUrl.isLoopback(client.url())) {
             throw OptionMessage.illegalArgument(
                     url + " is beyond this machine, so token and values need https://; or say ",
                     insecureOption,

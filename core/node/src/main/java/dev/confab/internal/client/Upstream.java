@@ -3,6 +3,8 @@ package dev.confab.internal.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.proxy.ProxySettings;
+import dev.confab.internal.proxy.Route;
 import dev.confab.internal.text.Escapes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,10 +12,10 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +32,11 @@ final class Upstream {
 
     private static final int PROBLEM_BYTES_MAX = 8 << 10;
 
+    /** The statuses that no later attempt changes. 407 is a proxy's 401. */
+    private static final Set<Integer> REFUSALS = Set.of(400, 401, 403, 407);
+
     private final ClientSettings settings;
+    private final Route route;
     private final @Nullable SSLSocketFactory sockets;
     private final Set<HttpURLConnection> open = ConcurrentHashMap.newKeySet();
     private volatile boolean isAborted;
@@ -50,8 +56,13 @@ final class Upstream {
 
     /** @throws IllegalArgumentException if the file of the authority cannot be used */
     Upstream(ClientSettings settings) {
+        this(settings, ProxySettings.ofProcess());
+    }
+
+    Upstream(ClientSettings settings, ProxySettings proxies) {
         this.settings = settings;
-        this.sockets = settings.authority() == null
+        this.route = ApiUrl.isLoopback(settings.url()) ? new Route.Direct() : proxies.routeTo(settings.url());
+        this.sockets = settings.authority() == null || ApiUrl.isPlain(settings.url())
                 ? null
                 : Authority.trusting("the authority of a client", settings.authority())
                         .getSocketFactory();
@@ -71,13 +82,26 @@ final class Upstream {
             } finally {
                 open.remove(http);
             }
-        } catch (SSLException e) {
-            throw RequestFailure.unavailable("TLS with " + url() + " failed: " + e.getMessage()
-                    + "; its certificate must name that host, and come from an authority that this client trusts");
         } catch (IOException e) {
-            throw RequestFailure.unavailable(url() + " did not answer (" + e
-                    + "); check the address, any proxy in between, and that a node serves the HTTP API there");
+            throw unanswered(e);
         }
+    }
+
+    private RequestFailure unanswered(IOException failure) {
+        if (route instanceof Route.Invalid) {
+            return RequestFailure.refused("there is no route to " + url() + ": " + route.explain(failure));
+        }
+        Optional<RequestFailure> ofTls = ApiUrl.isPlain(url()) ? Optional.empty() : TlsFailures.explain(url(), failure);
+        return ofTls.orElseGet(
+                () -> RequestFailure.unavailable(
+                        route instanceof Route.Proxied
+                                ? url() + " did not answer: " + route.explain(failure) + "; " + proxyAdvice()
+                                : url() + " did not answer (" + failure
+                                        + "); check the address, any proxy in between, and that a node serves the HTTP API there"));
+    }
+
+    private String proxyAdvice() {
+        return "check the URL and " + route + ", or name the host in NO_PROXY or http.nonProxyHosts";
     }
 
     /** Ends the requests that are under way, and refuses later ones. */
@@ -95,8 +119,7 @@ final class Upstream {
     }
 
     private HttpURLConnection prepare(Request request, String token) throws IOException {
-        var http =
-                (HttpURLConnection) URI.create(url() + request.target()).toURL().openConnection();
+        HttpURLConnection http = route.open(URI.create(url() + request.target()));
         if (sockets != null && http instanceof HttpsURLConnection https) {
             https.setSSLSocketFactory(sockets);
         }
@@ -146,11 +169,15 @@ final class Upstream {
                     + Escapes.line(String.valueOf(http.getHeaderField("Location")))
                     + "; a client follows no redirect, so give it the final URL");
         }
-        String text = answers
-                + (detail == null ? ", which is no answer of Confab; check the URL, and any proxy" : ": " + detail);
-        return status == 400 || status == 401 || status == 403
-                ? RequestFailure.refused(text)
-                : RequestFailure.unavailable(text);
+        String text = answers + (detail == null ? ", which is no answer of Confab; " + foreignAdvice() : ": " + detail);
+        if (status == 403 && detail != null) { // the node names only the first layer that is denied
+            text += ". This client needs READ on each of " + String.join(", ", settings.layers());
+        }
+        return REFUSALS.contains(status) ? RequestFailure.refused(text) : RequestFailure.unavailable(text);
+    }
+
+    private String foreignAdvice() {
+        return route instanceof Route.Proxied ? proxyAdvice() : "check the URL, and any proxy";
     }
 
     /** Null unless a node has answered. */

@@ -1,5 +1,8 @@
 package dev.confab.internal.backup;
 
+import dev.confab.internal.proxy.ProxyLogin;
+import dev.confab.internal.proxy.ProxySettings;
+import dev.confab.internal.proxy.Route;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;

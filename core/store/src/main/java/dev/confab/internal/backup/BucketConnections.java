@@ -1,5 +1,6 @@
 package dev.confab.internal.backup;
 
+import dev.confab.internal.proxy.Route;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;

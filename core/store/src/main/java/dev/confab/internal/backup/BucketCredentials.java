@@ -1,5 +1,6 @@
 package dev.confab.internal.backup;
 
+import dev.confab.internal.proxy.ProxySettings;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
 import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;

@@ -1,5 +1,7 @@
 package dev.confab.internal.layers;
 
+import dev.confab.gossip.wire.Chain;
+import dev.confab.gossip.wire.Head;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.PersistentMap;
 import dev.confab.internal.state.State;
@@ -11,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The part of a state that a client holds: its layers with their order, schemas and seals, under the real head. An excerpt looks like a
+ * The part of a state that a client holds: its layers with their order, schemas and seals, under the real epoch and revision. An excerpt looks like a
  * whole state, so a node must never take one for its replica. Immutable.
  */
 public final class Excerpt {
@@ -29,6 +31,11 @@ public final class Excerpt {
             names.addAll(List.of(layer, SystemNamespaces.order(layer), SystemNamespaces.schema(layer)));
             LayerList.usual(layer).forEach(prefix -> names.add(SystemNamespaces.sealRecord(prefix)));
         }
+    }
+
+    /** The namespaces that it has if they are not empty, also the reserved ones. */
+    public List<String> names() {
+        return List.copyOf(names);
     }
 
     /** Whether any part has changed after that revision of the state's epoch. */
@@ -66,6 +73,8 @@ public final class Excerpt {
         PersistentMap.Edit<Namespace> edit = PersistentMap.<Namespace>empty().edit();
         parts.forEach(edit::put);
         long bytes = parts.values().stream().mapToLong(Namespace::bytes).sum();
-        return new State(state.head(), state.time(), state.settings(), edit.build(), bytes);
+        // With the chains of two revisions in a row, a client could test guesses at another team's commit.
+        Head head = new Head(state.head().epoch(), state.revision(), Chain.EMPTY);
+        return new State(head, state.time(), state.settings(), edit.build(), bytes);
     }
 }

@@ -3,6 +3,8 @@ package dev.confab.internal.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.confab.internal.proxy.ProxySettings;
+import dev.confab.internal.proxy.Route;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;

@@ -1,4 +1,4 @@
-package dev.confab.internal.backup;
+package dev.confab.internal.proxy;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** One way to connect to a server. Thread-safe. */
-sealed interface Route {
+public sealed interface Route {
 
     /** Returns a connection that is not connected yet. */
     HttpURLConnection open(URI uri) throws IOException;
@@ -29,6 +29,20 @@ sealed interface Route {
         @Override
         public String explain(IOException failure) {
             return "Java's default route fails with " + failure.getClass().getSimpleName();
+        }
+    }
+
+    /** Direct, whatever the JVM's settings say. */
+    record Direct() implements Route {
+
+        @Override
+        public HttpURLConnection open(URI uri) throws IOException {
+            return (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
+        }
+
+        @Override
+        public String explain(IOException failure) {
+            return "the direct route fails with " + failure.getClass().getSimpleName();
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.confab.internal.backup;
+package dev.confab.internal.proxy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,9 +11,9 @@ import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
 /** The user and password for a proxy. Connections share one, because the JDK reuses a socket only for the same authenticator. Thread-safe. */
-final class ProxyLogin extends Authenticator {
+public final class ProxyLogin extends Authenticator {
 
-    static final String HOW_TO_SET = "give the proxy's login as in http://USER:PASSWORD@HOST:PORT";
+    public static final String HOW_TO_SET = "give the proxy's login as in http://USER:PASSWORD@HOST:PORT";
 
     private final String user;
     private final String password;

@@ -1,9 +1,10 @@
-package dev.confab.internal.backup;
+package dev.confab.internal.proxy;
 
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,7 +33,9 @@ record NoProxy(List<String> patterns) {
     }
 
     boolean matches(URI uri) {
-        String host = uri.getHost().toLowerCase(Locale.ROOT);
+        String host = Objects.requireNonNullElseGet( // a name with an underscore is no host for URI
+                        uri.getHost(), () -> uri.getRawAuthority().replaceFirst(":\\d+$", ""))
+                .toLowerCase(Locale.ROOT);
         int defaultPort = uri.getScheme().equalsIgnoreCase("https") ? 443 : 80;
         List<String> names = List.of(
                 host, host.replaceAll("[\\[\\]]", ""), host + ":" + (uri.getPort() < 0 ? defaultPort : uri.getPort()));

@@ -1,4 +1,4 @@
-package dev.confab.internal.backup;
+package dev.confab.internal.proxy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * The proxies that environment variables and system properties name. The SDK's own reader logs a malformed URL with its password, and knows
  * no domains in {@code NO_PROXY}. Thread-safe.
  */
-final class ProxySettings {
+public final class ProxySettings {
 
     private static final Pattern PROXY_URL = Pattern.compile(
             "(?i)(https?://|(?!.*://))((?<user>[^:]*)(:(?<password>.*))?@)?(?<host>[\\w.-]+|\\[[\\da-f:.]+])(:(?<port>\\d{1,5}))?(/[^@]*)?");
@@ -38,7 +38,7 @@ final class ProxySettings {
         HTTPS
     }
 
-    ProxySettings(Map<String, String> environment, Properties properties) {
+    public ProxySettings(Map<String, String> environment, Properties properties) {
         String nonProxyHosts = properties.getProperty("http.nonProxyHosts", "");
         NoProxy byProperty = NoProxy.ofProperty(nonProxyHosts);
         ofProperties(properties, "http", 80).ifPresent(route -> choices.add(new Choice(Scope.ALL, route, byProperty)));
@@ -59,11 +59,11 @@ final class ProxySettings {
                 .ifPresent(route -> choices.add(new Choice(Scope.HTTPS, route, byVariable)));
     }
 
-    static ProxySettings ofProcess() {
+    public static ProxySettings ofProcess() {
         return new ProxySettings(System.getenv(), System.getProperties());
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return choices.isEmpty();
     }
 
@@ -71,10 +71,18 @@ final class ProxySettings {
      * Returns the routes to try, in order. The first is the one that the SDK takes, which ignores {@code HTTPS_PROXY}: a bucket that is
      * reachable without that proxy may refuse requests that come through it.
      */
-    List<Route> routesTo(URI uri) {
+    public List<Route> routesTo(URI uri) {
         Route first = routes(Scope.ALL, uri).findFirst().orElseGet(Route.Default::new);
         Scope scheme = uri.getScheme().equalsIgnoreCase("https") ? Scope.HTTPS : Scope.HTTP;
         return Stream.concat(Stream.of(first), routes(scheme, uri)).distinct().toList();
+    }
+
+    /** Returns the one route that the URL's scheme asks for, as curl and Java choose it. Properties come before variables. */
+    public Route routeTo(URI uri) {
+        Stream<Route> routes = uri.getScheme().equalsIgnoreCase("https")
+                ? routes(Scope.HTTPS, uri)
+                : Stream.concat(routes(Scope.ALL, uri), routes(Scope.HTTP, uri));
+        return routes.findFirst().orElseGet(Route.Default::new);
     }
 
     private Stream<Route> routes(Scope scope, URI uri) {

@@ -1,4 +1,4 @@
-package dev.confab.internal.backup;
+package dev.confab.internal.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,6 +35,21 @@ final class ProxySettingsTest {
 
         properties.setProperty("http.nonProxyHosts", "other");
         assertThat(routes("http://store", Map.of("HTTP_PROXY", "http://a:1"))).containsExactly(DEFAULT, A);
+    }
+
+    @Test
+    void shouldChooseOneRouteByTheScheme() {
+        Map<String, String> both = Map.of("HTTP_PROXY", "http://a:1", "HTTPS_PROXY", "b:2", "NO_PROXY", "inner.test");
+        ProxySettings byVariables = new ProxySettings(both, properties);
+        properties.setProperty("https.proxyHost", "a");
+        properties.setProperty("https.proxyPort", "1");
+
+        assertThat(byVariables.routeTo(URI.create("http://config.test"))).isEqualTo(A);
+        assertThat(byVariables.routeTo(URI.create("https://config.test"))).isEqualTo(B);
+        assertThat(byVariables.routeTo(URI.create("https://my_config.inner.test:7602")))
+                .isEqualTo(DEFAULT);
+        assertThat(new ProxySettings(both, properties).routeTo(URI.create("https://config.test")))
+                .isEqualTo(A);
     }
 
     @Test

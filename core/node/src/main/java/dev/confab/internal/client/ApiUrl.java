@@ -1,0 +1,48 @@
+package dev.confab.internal.client;
+
+import java.net.URI;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The URL of the HTTP API, as a client or the command line is given it. */
+public final class ApiUrl {
+
+    private static final Pattern URL = Pattern.compile(
+            "(?i)https?://(\\[[\\da-f:.]+]|[a-z0-9._-]+)(:\\d{1,5})?(/([\\w.~/:-]|%\\p{XDigit}{2})*+)?");
+
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[::1]");
+
+    private static final int PORT_MAX = 65_535;
+
+    private ApiUrl() {}
+
+    /**
+     * Returns the URL without {@code /v1} and without a slash at the end.
+     *
+     * @param option what the user calls it; the message begins with that
+     * @throws IllegalArgumentException if it is malformed. It may have a password, so it is not quoted
+     */
+    public static URI parse(String option, String text) {
+        Matcher parts = URL.matcher(text.strip());
+        if (!parts.matches()
+                || (parts.group(2) != null && Integer.parseInt(parts.group(2).substring(1)) > PORT_MAX)) {
+            throw new IllegalArgumentException(
+                    option + " must be like https://confab.example:7602, without a user or a query");
+        }
+        return URI.create(text.strip().replaceFirst("(/v1)?/*$", ""));
+    }
+
+    /** Unlike {@link URI#getHost}, also for a name with an underscore, as containers have them. */
+    public static String host(URI url) {
+        return url.getRawAuthority().replaceFirst(":\\d+$", "");
+    }
+
+    public static boolean isPlain(URI url) {
+        return url.getScheme().equalsIgnoreCase("http");
+    }
+
+    /** By the name alone: a resolver may not answer in an outage, and may answer differently later. */
+    static boolean isLoopback(URI url) {
+        return LOOPBACK.matcher(host(url)).matches();
+    }
+}
