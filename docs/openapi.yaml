@@ -240,6 +240,27 @@ paths:
             text/plain: {schema: {type: string}}
         '304': {$ref: '#/components/responses/NotModified'}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/excerpts/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
+                 {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: getExcerpt
+      summary: For Confab's own client, its layers at one revision, in a binary form. Needs READ on each layer, also on an empty one.
+      description: |
+        Has the layers, orders, schemas and seals that changed after `after`; all of them without it, or if it is of another cluster or epoch.
+        A node that no leader confirms answers 503, except without `after`. `masked` is refused. Other programs use `/v1/layers`.
+      parameters: [{name: after, in: query, schema: {$ref: '#/components/schemas/Position'}, description: The position of what the client has.},
+                   {$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/wait'}]
+      responses:
+        '200':
+          description: The parts that changed; none if the wait is over.
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'},
+            Confab-As-Of: {schema: {type: string, pattern: '^-?[0-9]+$'},
+              description: 'When the answer was last known to be complete, in milliseconds after the request arrived; often negative. Absent if unknown.'}}
+          content:
+            application/vnd.confab.excerpt: {schema: {type: string, format: binary}}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/origins/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},

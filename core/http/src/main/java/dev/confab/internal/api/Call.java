@@ -379,7 +379,12 @@ final class Call {
      * @param version what the body depends on besides the URL
      */
     Response shared(String contentType, Object version, Supplier<byte[]> content) {
-        byte[] bytes = scope.bodies.get(version + " " + request.target(), absent -> content.get());
+        return sharedAs(version + " " + request.target(), contentType, content);
+    }
+
+    /** As {@link #shared}, also for different URLs. The key must name all that the body depends on. */
+    Response sharedAs(String key, String contentType, Supplier<byte[]> content) {
+        byte[] bytes = scope.bodies.get(key, absent -> content.get());
         return new Response(200, Map.of("Content-Type", contentType), bytes);
     }
 

@@ -1,6 +1,7 @@
 package dev.confab.internal.api;
 
 import dev.confab.internal.http.Response;
+import dev.confab.internal.json.Json;
 import dev.confab.internal.layers.Excerpt;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.StateCodec;
@@ -19,18 +20,24 @@ final class Excerpts implements Poll {
     private final Token after;
     private final List<String> layers;
     private final Excerpt excerpt;
+    private final List<String> parts;
 
     Excerpts(Call call) {
+        if (call.masks().isPresent()) {
+            throw new IllegalArgumentException(
+                    "an excerpt cannot be masked, since an application runs on it; leave out masked, or use /v1/layers");
+        }
         this.call = call;
         this.arrivedNanos = call.node().nanoTime();
         this.after = call.query().position("after").orElse(Token.NOWHERE);
         this.layers = LayerReads.layers(call).namespaces();
         this.excerpt = new Excerpt(layers);
+        this.parts = excerpt.names();
     }
 
     @Override
     public List<String> namespaces() {
-        return layers;
+        return parts;
     }
 
     @Override
@@ -44,7 +51,7 @@ final class Excerpts implements Poll {
         if (!isLast && known > 0 && !excerpt.hasChanged(call.state(), known)) {
             return null;
         }
-        Response answer = call.shared(Excerpt.CONTENT_TYPE, call.position(), () -> encode(known));
+        Response answer = answer(excerpt.cut(call.state(), known));
         return age.map(old -> TimeUnit.NANOSECONDS.toMillis(heldNanos - old.toNanos()) - 1)
                 .map(asOfMillis -> answer.with(Excerpt.AS_OF, Long.toString(asOfMillis)))
                 .orElse(answer);
@@ -60,9 +67,12 @@ final class Excerpts implements Poll {
         }
     }
 
-    private byte[] encode(long known) {
-        State parts = excerpt.cut(call.state(), known);
-        call.reserve(StateCodec.length(parts));
-        return StateCodec.encode(parts);
+    /** Clients that return after an outage name different positions, and most of them still get the same parts. */
+    private Response answer(State changed) {
+        String key = "excerpt " + call.position() + " " + Json.write(changed.namespaceNames());
+        return call.sharedAs(key, Excerpt.CONTENT_TYPE, () -> {
+            call.reserve(StateCodec.length(changed));
+            return StateCodec.encode(changed);
+        });
     }
 }

@@ -142,6 +142,42 @@ final class AccessTest extends SharedCluster {
     }
 
     @Test
+    void shouldShowATokenForLayersNothingBelowOrBesideThemAndLetItWriteNothing() {
+        for (String other : List.of("prod/FOREIGN", "prod/orders/FOREIGN", "global/FOREIGN", "prod/shared")) {
+            """
+            PUT keys/NS/FOREIGN?expiresAfter=1h&because=FOREIGN FOREIGN
+            PUT labels/NS?label=FOREIGN
+            PATCH schemas/NS {'rules':{'FOREIGN':'description=FOREIGN'}}
+            POST transactions {'changes':[{'namespace':'NS','key':'a','value':'FOREIGN'},{'namespace':'prod/orders','key':'a','value':1}]}
+            POST transactions {'changes':[{'namespace':'NS','key':'s','value':'FOREIGN'},{'namespace':'prod/orders','key':'s','value':1}],'effectiveAt':'TOMORROW'}
+            """.replace("NS", other)
+                    .replace("TOMORROW", Instant.now().plusSeconds(86_400).toString())
+                    .lines()
+                    .forEach(write -> admin.send(write).is("200"));
+        }
+        admin.send(
+                        "POST rollouts {'namespaces':{'prod/FOREIGN':{'values':{'r':'FOREIGN'}},'prod/orders':{'values':{'r':2}}},'steps':[1],'paused':true}")
+                .is("200");
+        long revision = served.node.token().revision();
+
+        for (String namespace :
+                List.of("prod/orders", "prod", "global", "prod/shared/db", "prod/shared", "prod/", "*")) {
+            for (String example : ServedCluster.examples(namespace)) {
+                Answer answer = served.orders.send(served.withId(example));
+
+                assertThat(answer.text()).as("%s", answer.response()).doesNotContain("FOREIGN");
+            }
+        }
+
+        assertThat(served.node.token().revision()).isEqualTo(revision);
+        assertThat(served.orders.send("GET caller").json().objects("grants")).isEmpty();
+        assertThat(served.orders.send("GET caller").json().objects("exactReads"))
+                .map(read -> read.text("namespace"))
+                .containsExactly("prod/orders", "prod", "global", "prod/shared/db");
+        admin.send(served.withId("POST rollouts/ID/actions/abort")).is("200");
+    }
+
+    @Test
     void shouldGiveNoPlaintextThoughItsNodeHasThePrivateKey() {
         admin.send("PUT keys/secret/app/z PLAIN").is("200");
         admin.send("PUT keys/secret/app/z?expiresAfter=1h PLAIN").is("200");

@@ -23,12 +23,16 @@ import java.util.List;
 final class ServedCluster implements AutoCloseable {
     static final String ADMIN = "a".repeat(32);
     static final String TEAM = "t".repeat(32);
+    static final String ORDERS = "o".repeat(32);
 
     final int port = FreePorts.port();
     final ApiClient admin = new ApiClient(port, ADMIN);
 
     /** May do anything in {@code prod/team}, and nothing elsewhere. */
     final ApiClient team = new ApiClient(port, TEAM);
+
+    /** May read exactly the layers of {@code prod/orders}, with {@code prod/shared/db} added. */
+    final ApiClient orders = new ApiClient(port, ORDERS);
 
     final TestIssuer issuer;
     final Confab voter;
@@ -37,8 +41,10 @@ final class ServedCluster implements AutoCloseable {
 
     ServedCluster(Path home) throws IOException {
         TestSealKey key = TestSealKey.generate();
-        HttpApi api =
-                api(home, port).token("team", Files.writeString(home.resolve("team"), TEAM), Right.SCHEMA, "prod/team");
+        HttpApi api = api(home, port)
+                .token("team", Files.writeString(home.resolve("team"), TEAM), Right.SCHEMA, "prod/team")
+                .layersToken(
+                        "orders", Files.writeString(home.resolve("orders"), ORDERS), "prod/orders", "prod/shared/db");
         issuer = new TestIssuer(home);
         cluster = TestCluster.of(home, 1)
                 .tuned(options ->
@@ -116,6 +122,7 @@ final class ServedCluster implements AutoCloseable {
                 POST texts/NS {'format':'yaml','changes':{'a':null}}
                 POST text-changes {'format':'properties','before':'a=1','after':'b=2'}
                 GET layers/NS?without=global&without=prod
+                GET excerpts/NS
                 GET origins/NS?without=global&without=prod
                 GET changes/NS?prefix=a&key=a
                 GET history?last=50

@@ -15,7 +15,9 @@ import dev.confab.internal.http.HttpListener;
 import dev.confab.internal.json.TestJson;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.testing.Http;
+import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -168,6 +170,44 @@ final class WaitsTest extends SharedCluster {
         applied(served.voter.access().revoke("user:ann", "prod"));
 
         wait.join().is("403 denied");
+    }
+
+    @Test
+    void shouldEndAClientsWaitWhenTheGrantOnAnEmptyLayerIsRevoked() {
+        ApiClient ann = user(Duration.ofHours(1));
+        applied(served.voter.access().grantExactRead("user:ann", "global"));
+        CompletableFuture<Answer> wait = waiting(ann, "excerpts/prod/never?after=" + served.node.token());
+
+        applied(served.voter.access().revoke("user:ann", "global"));
+
+        assertThat(wait.join().is("403 denied").text()).contains("READ on global");
+    }
+
+    @Test
+    void shouldEndAClientsWaitForAnOrderASchemaOrASealButNotForANeighbour() {
+        admin.send("PUT namespaces/woken/app {'values':{'a':'1','b':'1'}}").is("200");
+
+        assertWakes(
+                SystemNamespaces.order("woken/app"),
+                () -> admin.send("PUT namespaces/woken/app {'values':{'b':'1','a':'1'}}")
+                        .is("200"));
+        assertWakes(
+                SystemNamespaces.schema("woken"),
+                () -> admin.send("PATCH schemas/woken {'rules':{'a':'max-length=9'}}")
+                        .is("200"));
+        assertWakes(
+                SystemNamespaces.sealRecord("woken"),
+                () -> applied(
+                        served.voter.sealing("woken").to(TestSealKey.generate().publicKey())));
+    }
+
+    private void assertWakes(String part, Runnable change) {
+        CompletableFuture<Answer> wait = waiting(client, "excerpts/woken/app?after=" + served.node.token());
+
+        admin.send("PUT keys/woken/neighbour/a 1").is("200");
+        change.run();
+
+        assertThat(wait.join().is("200").text()).contains(part).doesNotContain("neighbour");
     }
 
     @Test
