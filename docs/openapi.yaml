@@ -60,6 +60,18 @@ paths:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Adoption'}}},
           headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/client-reports:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    post:
+      operationId: reportClient
+      summary: Takes what a client has applied, rejects, reads and hides. Needs READ on all its layers.
+      description: Only for Confab's own client, in an internal format of at most 128 KiB. The node keeps it in memory.
+      requestBody: {required: true, content: {application/octet-stream: {}}}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/ReportTaken'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/sealing:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
                  {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
@@ -1160,11 +1172,19 @@ components:
       applied: {$ref: '#/components/schemas/Texts'}, rejecting: {$ref: '#/components/schemas/TextsByName', description: With the reason.},
       pending: {$ref: '#/components/schemas/Texts'}, silent: {$ref: '#/components/schemas/Texts'},
       vanished: {$ref: '#/components/schemas/Texts', description: They stopped answering within the last hour without leaving.},
-      restarts: {type: array, items: {allOf: [{$ref: '#/components/schemas/Restart'}], type: object, unevaluatedProperties: false, required: [node], properties: {
-        node: {type: string}}}},
+      restarts: {$ref: '#/components/schemas/Restarts'},
+      clients: {description: Those whose layers the revisions touch; absent if there are none., type: object, additionalProperties: false,
+        required: [applied, rejecting, pending, silent, restarts], properties: {
+        applied: {$ref: '#/components/schemas/Texts'}, rejecting: {$ref: '#/components/schemas/TextsByName', description: With the reason.},
+        pending: {$ref: '#/components/schemas/Texts', description: They have the revisions and still work on them.},
+        silent: {$ref: '#/components/schemas/Texts', description: 'They have not reported them, and may be asleep or gone.'},
+        restarts: {$ref: '#/components/schemas/Restarts'}}},
       overSealed: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: 'Plaintext keys that override a sealed value, each with the layer of that value.'},
       hiddenKeysUnknown: {$ref: '#/components/schemas/Texts', description: 'The nodes of releases before 0.8.0, which cannot say what they hide.'},
       hiddenKeys: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: Among the keys whose last change was one of the revisions.}}}
+    Restarts: {type: array, items: {allOf: [{$ref: '#/components/schemas/Restart'}], type: object, unevaluatedProperties: false, required: [node], properties: {
+      node: {type: string}}}}
+    ReportTaken: {type: object, additionalProperties: false, required: [counter], properties: {counter: {type: integer}}}
     HiddenKeys: {type: object, additionalProperties: false, required: [hiddenKeys], properties: {
       overSealed: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: 'Plaintext keys that override a sealed value, each with the layer of that value.'},
       hiddenKeysUnknown: {$ref: '#/components/schemas/Texts', description: 'The nodes of releases before 0.8.0, which cannot say what they hide.'},
@@ -1186,6 +1206,12 @@ components:
       problems: {$ref: '#/components/schemas/Texts', description: 'Of the cluster, the worst first; empty if all is well.'},
       problemCodes: {$ref: '#/components/schemas/Texts', description: 'The kind of each of the problems, such as no-leader.'},
       notes: {$ref: '#/components/schemas/Texts'},
+      clients: {description: By their own reports; absent if there are none., type: array, items: {type: object, additionalProperties: false,
+        required: [client, application, principal, layers, state, revision, heardMillisAgo, rejections, pendingRestarts], properties: {
+        client: {type: string}, application: {type: string}, principal: {type: string}, layers: {$ref: '#/components/schemas/Texts'},
+        state: {enum: [alive, silent]}, revision: {type: integer, description: Up to which its listeners and beans are done.}, heardMillisAgo: {type: integer},
+        rejections: {$ref: '#/components/schemas/Texts'},
+        pendingRestarts: {type: array, items: {$ref: '#/components/schemas/Restart', unevaluatedProperties: false}}}}},
       vanished: {$ref: '#/components/schemas/Texts', description: They stopped answering within the last hour without leaving.},
       nodes: {type: array, items: {type: object, additionalProperties: false, required: [node, role, state, address, labels], properties: {
         node: {type: string}, role: {enum: [leader, voter, follower]}, state: {type: string, description: 'Such as alive, left or silent.'},

@@ -4,15 +4,32 @@ import { useApi } from '../api.js';
 import { all, badge, count, link, loaded, note, row, table } from '../ui.js';
 import { hiddenWarnings, isAmongHidden, restartDetails, restartState } from './hidden-and-restarts.js';
 
+/** Adds the clients to the lists of nodes, named as in `hiddenKeys`. @param {Api['Adoption']} adoption */
+function withClients({ clients, ...nodes }) {
+    const named = (/** @type {string} */ name) => `${name} (client)`;
+    const rejections = Object.entries(clients?.rejecting ?? {}).map(([name, why]) => /** @type {const} */ ([named(name), why]));
+    return {
+        applied: nodes.applied.concat(clients?.applied.map(named) ?? []),
+        rejecting: { ...nodes.rejecting, ...Object.fromEntries(rejections) },
+        pending: nodes.pending.concat(clients?.pending.map(named) ?? []),
+        silent: nodes.silent.concat(clients?.silent.map(named) ?? []),
+        restarts: nodes.restarts.concat(clients?.restarts ?? []),
+    };
+}
+
 /** @param {import('../ui.js').ViewProps} props */
 export function Arrival({ at: { revision, ns, also } }) {
     const namespaces = [ns, ...(also?.split('\n') ?? [])].filter(Boolean);
     const adoption = useApi('Adoption', 'adoption', { query: { revision }, everyMillis: 5000 });
     return all(
         h('h1', null, `Saved as revision ${revision}`),
-        loaded(adoption, ({ applied, rejecting, pending, silent, vanished = [], restarts, hiddenKeys = [], hiddenKeysUnknown = [] }) => {
+        loaded(adoption, (answer) => {
+            const { vanished = [], hiddenKeys = [], hiddenKeysUnknown = [], clients } = answer;
+            const { applied, rejecting, pending, silent, restarts } = withClients(answer);
             const rejections = Object.entries(rejecting);
             const total = applied.length + rejections.length + pending.length + silent.length + vanished.length;
+            const clientCount = clients ? clients.applied.length + Object.keys(clients.rejecting).length + clients.pending.length + clients.silent.length : 0;
+            const ofClients = clients ? ` and ${clients.applied.length} of ${count(clientCount, 'client')}` : '';
             const hiding = new Set(hiddenKeys.flatMap(({ nodes }) => nodes));
             const rows = [
                 ...rejections.map(([node, why]) => [node, badge('bad', 'rejects it'), why]),
@@ -31,7 +48,7 @@ export function Arrival({ at: { revision, ns, also } }) {
             return [
                 note(
                     applied.length === total ? 'good' : 'warn',
-                    `Applied by ${applied.length} of ${count(total, 'node')}.`,
+                    `Applied by ${answer.applied.length} of ${count(total - clientCount, 'node')}${ofClients}.`,
                     rejections.length > 0 && ' A node that rejects a value keeps its last good one, and may fail at its next start.',
                 ),
                 hiddenWarnings(hiddenKeys).map((warning) => note('warn', warning)),

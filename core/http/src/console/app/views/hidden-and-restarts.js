@@ -15,6 +15,13 @@ export function hider(cause, name) {
     return name ? `the ${cause} ${name}` : 'a layer that you may not read';
 }
 
+/** @param {string[]} all the names of nodes and clients */
+function counted(all) {
+    const clients = all.filter((name) => name.endsWith(' (client)')).length;
+    const nodes = all.length - clients;
+    return [nodes > 0 && count(nodes, 'node'), clients > 0 && count(clients, 'client')].filter(Boolean).join(' and ');
+}
+
 /** Returns one sentence for each cause. @param {Api['Hidden'][]} hidden */
 export function hiddenWarnings(hidden) {
     return [...new Set(hidden.map(({ cause }) => cause))].map((cause) => {
@@ -22,7 +29,7 @@ export function hiddenWarnings(hidden) {
         const keys = [...new Set(own.flatMap((each) => Object.keys(each.keys)))];
         const hiders = own.flatMap((each) => Object.values(each.keys).map((name) => hider(cause, name)));
         const nodes = new Set(own.flatMap((each) => each.nodes));
-        return `${names(keys)} ${keys.length === 1 ? 'is' : 'are'} hidden by ${names(hiders)} on ${count(nodes.size, 'node')}: ${names([...nodes])}.`;
+        return `${names(keys)} ${keys.length === 1 ? 'is' : 'are'} hidden by ${names(hiders)} on ${counted([...nodes])}: ${names([...nodes])}.`;
     });
 }
 

@@ -373,7 +373,8 @@ public final class Confab implements AutoCloseable {
 
     /**
      * Waits until a share of the living nodes has applied a revision: their settings and Spring beans show it, and their listeners have
-     * returned. Nodes that are {@linkplain #vanishedNodes cut off} do not count.
+     * returned. Nodes that are {@linkplain #vanishedNodes cut off} do not count. It also waits for that share of the {@linkplain
+     * Adoption#clients clients} whose layers the revision touches, but five seconds at most for one that does not report it.
      *
      * @param share more than 0, at most 1
      * @return a future of who applied it, who rejects it and who is silent. It also completes if all have applied or rejected it, or the time is

@@ -1,5 +1,6 @@
 package dev.confab.rollout;
 
+import dev.confab.internal.watch.AdoptionOfClients;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -8,7 +9,7 @@ import java.util.TreeMap;
 /**
  * Which nodes have applied a revision, by their names. Immutable.
  *
- * @param isReached whether the awaited share has applied it
+ * @param isReached whether the awaited share has applied it: of the nodes, and of the {@linkplain #clients clients}
  * @param applied their settings show it, and their listeners were told and have returned or thrown
  * @param rejecting a setting does not take one of its values, or the node has keys and none decrypts it; with the reason
  * @param pending they answered, but do not have it yet, or a listener has not returned
@@ -27,5 +28,14 @@ public record Adoption(
         rejecting = Collections.unmodifiableSortedMap(new TreeMap<>(rejecting));
         pending = pending.stream().sorted().toList();
         silent = silent.stream().sorted().toList();
+    }
+
+    /**
+     * The same for the clients whose layers the revision touches. A client is {@code pending} if it has the revision and still works on
+     * it. It is {@code silent} if it has not reported the revision; as it may sleep or be gone, it does not count for {@link
+     * #isReached}. Clients are no part of this record's equality or of its copies.
+     */
+    public Adoption clients() {
+        return AdoptionOfClients.of(this);
     }
 }

@@ -7,7 +7,8 @@ import java.util.TreeMap;
 
 /**
  * Who has settings or listeners on the keys of a namespace. Plain reads by {@code get} are not seen. An application goes by the label
- * {@code application} of its nodes; a node without that label goes by its name. Lists are sorted. Immutable.
+ * {@code application} of its nodes; a node without that label goes by its name. Clients count like
+ * nodes, by their last report. Lists are sorted. Immutable.
  *
  * @param readers the applications that have a setting or listener on it, for each key that has any; a Spring application listens to all
  * @param unread the other keys, which code may still read

@@ -63,7 +63,7 @@ public record StatusReport(StatusView status, List<String> silentSeeds) {
     }
 
     Map<String, Object> json() {
-        return Json.object("revision", status.revision(), "leader", status.leader(), "rules", status.rules())
+        var json = Json.object("revision", status.revision(), "leader", status.leader(), "rules", status.rules())
                 .with("access", status.access())
                 .with("unprotected", status.unprotected())
                 .with("problem", status.problem())
@@ -76,6 +76,7 @@ public record StatusReport(StatusView status, List<String> silentSeeds) {
                 .with("notes", status.notes())
                 .with("vanished", status.vanished())
                 .with("problemCodes", status.problemCodes());
+        return status.clients().map(clients -> json.with("clients", clients)).orElse(json);
     }
 
     public static String lines(String prefix, List<String> texts) {

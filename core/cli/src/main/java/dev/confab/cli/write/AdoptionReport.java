@@ -7,6 +7,7 @@ import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.ApiLimits;
 import dev.confab.internal.api.message.HiddenView;
 import dev.confab.internal.api.message.NodeMessages.AdoptionView;
+import dev.confab.internal.api.message.NodeMessages.ClientAdoptionView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.NameList;
@@ -21,9 +22,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * Which nodes applied or rejected a write. Each node is in exactly one of applied, rejecting, pending, silent and vanished. Immutable.
+ * Which nodes and clients applied or rejected a write. Each is in exactly one of applied, rejecting, pending, silent and vanished. A
+ * silent client gives only a warning. Immutable.
  *
  * @param isWritten selects the written keys. A write without changes waits for an earlier commit, which may have other keys too
  */
@@ -43,9 +46,9 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
             long leftMillis = Math.max(0, TimeUnit.NANOSECONDS.toMillis(untilNanos - System.nanoTime()));
             AdoptionView adoption = cluster.send(
                     question.with("wait", Math.min(leftMillis, ASK_MAX.toMillis()) + "ms"), AdoptionView.class);
-            if (leftMillis <= ASK_MAX.toMillis()
-                    || (adoption.pending().isEmpty() && adoption.silent().isEmpty())) {
-                return new AdoptionReport(adoption, written.namespaces(), isWritten);
+            AdoptionReport report = new AdoptionReport(adoption, written.namespaces(), isWritten);
+            if (leftMillis <= ASK_MAX.toMillis() || report.isSettled()) {
+                return report;
             }
         }
     }
@@ -57,7 +60,8 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                 + rejecting().size()
                 + adoption.pending().size()
                 + adoption.silent().size();
-        String summary = "applied by " + applied + " of " + nodes + (nodes == 1 ? " node\n" : " nodes\n");
+        String summary =
+                "applied by " + applied + " of " + nodes + (nodes == 1 ? " node" : " nodes") + ofClients() + "\n";
         boolean isUnknown = failsOnVanished && adoption.vanished().isEmpty();
         boolean isIncomplete = isUnknown
                 || (failsOnVanished && !adoption.vanished().orElse(List.of()).isEmpty());
@@ -73,6 +77,23 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                                 adoption.hiddenKeys().map(known -> hiddenKeys()),
                                 "overSealed",
                                 adoption.overSealed().map(known -> overSealed())));
+    }
+
+    private String ofClients() {
+        int count = clients().count();
+        return count == 0
+                ? ""
+                : " and " + clients().applied().size() + " of " + count + (count == 1 ? " client" : " clients");
+    }
+
+    private ClientAdoptionView clients() {
+        return adoption.clients().orElse(ClientAdoptionView.NONE);
+    }
+
+    private boolean isSettled() {
+        return adoption.pending().isEmpty()
+                && adoption.silent().isEmpty()
+                && clients().pending().isEmpty();
     }
 
     private Map<String, String> rejecting() {
@@ -102,24 +123,18 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
     }
 
     private int exitCode() {
-        if (!rejecting().isEmpty()) {
+        if (!rejecting().isEmpty() || !clients().rejecting().isEmpty()) {
             return ExitCode.REFUSED;
         }
-        return adoption.pending().isEmpty() && adoption.silent().isEmpty() ? ExitCode.DONE : ExitCode.NO_QUORUM;
+        return isSettled() ? ExitCode.DONE : ExitCode.NO_QUORUM;
     }
 
     private String complaint() {
         List<String> lines = new ArrayList<>();
-        Map<String, List<String>> nodesByReason = new LinkedHashMap<>();
-        rejecting()
-                .forEach((node, reason) -> nodesByReason
-                        .computeIfAbsent(reason, first -> new ArrayList<>())
-                        .add(node));
-        nodesByReason.forEach((reason, nodes) -> lines.add(NameList.of(nodes)
-                + (nodes.size() == 1 ? " rejects it: " : " reject it: ")
-                + Passwords.masked(reason)));
-        lines.addAll(RestartLines.of(restarts().stream()
-                .filter(key -> key.mayHelp() || !isHidden(key))
+        addRejections(lines, rejecting(), "");
+        addRejections(lines, clients().rejecting(), " (client)");
+        lines.addAll(RestartLines.of(Stream.concat(adoption.restarts().stream(), clients().restarts().stream())
+                .filter(key -> namespaces.contains(key.namespace()) && (key.mayHelp() || !isHidden(key)))
                 .toList()));
         HiddenView.warnings(hiddenKeys()).forEach(warning -> lines.add("warning: " + warning));
         HiddenView.plaintextWarning(overSealed()).ifPresent(warning -> lines.add("warning: " + warning));
@@ -133,11 +148,18 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                 lines,
                 "warning: these nodes vanished within the last hour, and may be running without the change: ",
                 adoption.vanished().orElse(List.of()));
-        if (!rejecting().isEmpty()) {
-            lines.add(
-                    "the change is stored all the same, and the next start of these nodes may fail on it: correct it or roll it back, if the value is at fault");
+        addClients(lines, "not applied yet by these clients: ", clients().pending());
+        addClients(
+                lines,
+                "warning: these clients have not reported the change, and may be asleep or gone: ",
+                clients().silent());
+        if (exitCode() == ExitCode.REFUSED) {
+            lines.add("the change is stored all the same, and the next start of these "
+                    + (rejecting().isEmpty() ? "clients" : "nodes")
+                    + " may fail on it: correct it or roll it back, if the value is at fault");
         } else if (exitCode() != ExitCode.DONE) {
-            lines.add("the change is stored, but not all nodes have confirmed it: see confab status");
+            lines.add("the change is stored, but not all nodes "
+                    + (clients().pending().isEmpty() ? "" : "and clients ") + "have confirmed it: see confab status");
         }
         return Escapes.lines(lines.stream());
     }
@@ -148,6 +170,23 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                 .anyMatch(view -> view.namespace().equals(key.namespace())
                         && view.keys().containsKey(key.key())
                         && view.nodes().contains(key.node()));
+    }
+
+    private static void addRejections(List<String> lines, Map<String, String> rejecting, String suffix) {
+        Map<String, List<String>> namesByReason = new LinkedHashMap<>();
+        rejecting.forEach((name, reason) -> namesByReason
+                .computeIfAbsent(reason, first -> new ArrayList<>())
+                .add(name + suffix));
+        namesByReason.forEach((reason, names) -> lines.add(NameList.of(names)
+                + (names.size() == 1 ? " rejects it: " : " reject it: ")
+                + Passwords.masked(reason)));
+    }
+
+    /** There may be thousands. */
+    private static void addClients(List<String> lines, String words, Collection<String> clients) {
+        if (!clients.isEmpty()) {
+            lines.add(words + NameList.of(clients));
+        }
     }
 
     private static void addNodes(List<String> lines, String words, Collection<String> nodes) {

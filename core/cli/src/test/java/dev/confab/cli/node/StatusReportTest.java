@@ -97,7 +97,8 @@ final class StatusReportTest {
                 none,
                 none,
                 none,
-                vanished);
+                vanished,
+                Optional.empty());
         return new StatusReport(status, List.of(silentSeeds));
     }
 }

@@ -3,13 +3,16 @@ package dev.confab.internal.api;
 import dev.confab.access.Grant;
 import dev.confab.history.HistoryRange;
 import dev.confab.internal.api.message.NodeMessages.AdoptionView;
+import dev.confab.internal.api.message.NodeMessages.ClientAdoptionView;
 import dev.confab.internal.api.message.NodeMessages.HiddenKeysView;
+import dev.confab.internal.watch.AdoptionOfClients;
 import dev.confab.rollout.Adoption;
+import dev.confab.rollout.PendingRestarts;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -24,17 +27,38 @@ final class AdoptionOperation {
 
     private AdoptionOperation() {}
 
-    /** Combines the answers about several revisions; for each node the worst one counts. */
     static Record adoption(Call call) {
         Duration time =
                 call.query().duration("wait", ApiLimits.ADOPTION_WAIT_MAX).orElse(Duration.ofSeconds(1));
-        Set<String> applied = new TreeSet<>();
-        Map<String, String> rejecting = new TreeMap<>();
-        Set<String> pending = new TreeSet<>();
-        Set<String> silent = new TreeSet<>();
         // Before the wait too: a node that returns during it is not asked.
         Set<String> vanished = new TreeSet<>(call.confab().vanishedNodes());
-        for (Adoption adoption : ask(call, time)) {
+        List<Adoption> answers = ask(call, time);
+        Adoption nodes = worst(call, answers);
+        Adoption clients = worst(call, answers.stream().map(Adoption::clients).toList());
+        call.refreshWithoutTokenCheck(); // this node may have got the revisions only during the wait
+        vanished.addAll(call.confab().vanishedNodes());
+        names(nodes).forEach(vanished::remove);
+        HiddenKeysView hidden = HiddenKeyViews.ofRevisions(call, Set.copyOf(revisions(call)));
+        return new AdoptionView(
+                nodes.applied(),
+                nodes.rejecting(),
+                nodes.pending(),
+                nodes.silent(),
+                Optional.of(List.copyOf(vanished)),
+                readable(call, call.confab().pendingRestarts().join().keys().stream()),
+                Optional.of(hidden.hiddenKeys()),
+                hidden.hiddenKeysUnknown(),
+                hidden.overSealed(),
+                names(clients).findAny().map(any -> view(call, clients)));
+    }
+
+    /** Combines the answers about several revisions; for each name the worst one counts. */
+    private static Adoption worst(Call call, List<Adoption> answers) {
+        Set<String> applied = new TreeSet<>();
+        NavigableMap<String, String> rejecting = new TreeMap<>();
+        Set<String> pending = new TreeSet<>();
+        Set<String> silent = new TreeSet<>();
+        for (Adoption adoption : answers) {
             boolean showsReasons = adoption.rejecting().isEmpty() || mayReadCommit(call, adoption.revision());
             applied.addAll(adoption.applied());
             adoption.rejecting()
@@ -50,22 +74,29 @@ final class AdoptionOperation {
         pending.removeAll(rejecting.keySet());
         silent.removeIf(node -> rejecting.containsKey(node) || pending.contains(node));
         applied.removeIf(node -> rejecting.containsKey(node) || pending.contains(node) || silent.contains(node));
-        call.refreshWithoutTokenCheck(); // this node may have got the revisions only during the wait
-        vanished.addAll(call.confab().vanishedNodes());
-        List.of(applied, rejecting.keySet(), pending, silent).forEach(vanished::removeAll);
-        HiddenKeysView hidden = HiddenKeyViews.ofRevisions(call, Set.copyOf(revisions(call)));
-        return new AdoptionView(
+        return new Adoption(
+                answers.get(0).revision(),
+                answers.stream().allMatch(Adoption::isReached),
                 List.copyOf(applied),
                 rejecting,
                 List.copyOf(pending),
-                List.copyOf(silent),
-                Optional.of(List.copyOf(vanished)),
-                call.confab().pendingRestarts().join().keys().stream()
-                        .filter(key -> call.mayRead(key.namespace()))
-                        .toList(),
-                Optional.of(hidden.hiddenKeys()),
-                hidden.hiddenKeysUnknown(),
-                hidden.overSealed());
+                List.copyOf(silent));
+    }
+
+    private static Stream<String> names(Adoption adoption) {
+        return Stream.of(adoption.applied(), adoption.rejecting().keySet(), adoption.pending(), adoption.silent())
+                .flatMap(Collection::stream);
+    }
+
+    private static ClientAdoptionView view(Call call, Adoption clients) {
+        Stream<PendingRestarts.Key> restarts =
+                call.node().surveys().clients().join().living().stream().flatMap(client -> client.restarts().stream());
+        return new ClientAdoptionView(
+                clients.applied(), clients.rejecting(), clients.pending(), clients.silent(), readable(call, restarts));
+    }
+
+    private static List<PendingRestarts.Key> readable(Call call, Stream<PendingRestarts.Key> restarts) {
+        return restarts.filter(key -> call.mayRead(key.namespace())).toList();
     }
 
     /** A node answers for an older revision at once, maybe with a rejection that the newest is about to end. So it is asked again after that. */
@@ -76,12 +107,15 @@ final class AdoptionOperation {
         Adoption newest = Collections.max(first, Comparator.comparingLong(Adoption::revision));
         Duration rest = Collections.max(List.of(SECOND_ROUND_MIN, time.minusNanos(System.nanoTime() - beginNanos)));
         return joinAll(first.stream()
-                .map(one ->
-                        one.revision() == newest.revision() || one.rejecting().isEmpty()
-                                ? CompletableFuture.completedFuture(one)
-                                : call.confab()
-                                        .awaitApplied(one.revision(), 1, rest)
-                                        .thenApply(again -> withoutOutdatedRejections(one, again, newest))));
+                .map(one -> one.revision() == newest.revision()
+                                || (one.rejecting().isEmpty()
+                                        && one.clients().rejecting().isEmpty())
+                        ? CompletableFuture.completedFuture(one)
+                        : call.confab()
+                                .awaitApplied(one.revision(), 1, rest)
+                                .thenApply(again -> AdoptionOfClients.attach(
+                                        withoutOutdatedRejections(one, again, newest),
+                                        withoutOutdatedRejections(one.clients(), again.clients(), newest.clients())))));
     }
 
     /** For these nodes the answer about the newest revision counts. */

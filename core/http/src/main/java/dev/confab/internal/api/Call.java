@@ -263,6 +263,10 @@ final class Call {
         return request.body().get().thenAccept(bytes -> body = bytes);
     }
 
+    byte[] bodyBytes() {
+        return body;
+    }
+
     /** The body in the charset that it names, else in UTF-8. JSON has no such parameter (RFC 8259, section 11). */
     String bodyText() {
         Matcher named = CHARSET.matcher(request.header("content-type").orElse(""));

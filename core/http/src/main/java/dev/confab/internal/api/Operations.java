@@ -139,7 +139,7 @@ final class Operations {
                 .position("atLeast")
                 .map(call::whenAtLeast)
                 .orElseGet(() -> CompletableFuture.completedFuture(0L));
-        if (route.kind() == Route.Kind.WITH_BODY || route.kind() == Route.Kind.QUESTION) {
+        if (route.kind() != Route.Kind.MEMORY && route.kind() != Route.Kind.BLOCKING) {
             ready = ready.thenCompose(reached -> call.readBody());
         }
         return route.kind() == Route.Kind.MEMORY && ready.isDone()
@@ -148,7 +148,7 @@ final class Operations {
     }
 
     private Workers workersOf(Route route) {
-        if (route.kind() == Route.Kind.MEMORY) {
+        if (route.kind() == Route.Kind.MEMORY || route.kind() == Route.Kind.REPORT) {
             return reads;
         }
         return route.isRead() ? blockingReads : writes;

@@ -28,7 +28,9 @@ record Route(
         /** Blocks, and reads the request's body. */
         WITH_BODY,
         /** As {@link #WITH_BODY}, but writes nothing. */
-        QUESTION
+        QUESTION,
+        /** As {@link #QUESTION}, but does not block, so that thousands may come at once. */
+        REPORT
     }
 
     boolean isRead() {
@@ -36,7 +38,7 @@ record Route(
     }
 
     private static boolean isRead(String method, Kind kind) {
-        return method.equals("GET") || kind == Kind.QUESTION;
+        return method.equals("GET") || kind == Kind.QUESTION || kind == Kind.REPORT;
     }
 
     /** Whether what the body does not name is removed. {@code PATCH} keeps it. */

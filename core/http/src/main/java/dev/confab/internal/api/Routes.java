@@ -3,6 +3,7 @@ package dev.confab.internal.api;
 import static dev.confab.internal.api.Route.Kind.BLOCKING;
 import static dev.confab.internal.api.Route.Kind.MEMORY;
 import static dev.confab.internal.api.Route.Kind.QUESTION;
+import static dev.confab.internal.api.Route.Kind.REPORT;
 import static dev.confab.internal.api.Route.Kind.WITH_BODY;
 
 import java.util.List;
@@ -17,6 +18,7 @@ final class Routes {
             Route.json("GET /v1/head", "sync history", BLOCKING, NodeOperations::head),
             Route.json("GET /v1/status", "wait", BLOCKING, StatusOperation::status),
             Route.json("GET /v1/adoption", "revision wait", BLOCKING, AdoptionOperation::adoption),
+            Route.json("POST /v1/client-reports", "", REPORT, ClientOperations::report),
             Route.tagged("/v1/sealing", "", MEMORY, SealOperations::list),
             Route.json("PUT /v1/sealing/{namespace}", "", WITH_BODY, SealOperations::seal),
             Route.json("POST /v1/reseals/{namespace}", "", BLOCKING, SealOperations::reseal),

@@ -13,6 +13,7 @@ import dev.confab.internal.node.Diagnosis;
 import dev.confab.internal.node.MissingLinks;
 import dev.confab.internal.state.BrokenLists;
 import dev.confab.internal.text.NameList;
+import dev.confab.internal.usage.ClientSurvey;
 import dev.confab.internal.voters.Placement;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
@@ -39,6 +40,7 @@ final class StatusOperation {
                 confab, call.query().duration("wait", ApiLimits.STATUS_WAIT_MAX).orElse(Duration.ofSeconds(1)));
         ClusterReport cluster = confab.inspect().join();
         PendingRestarts restarts = confab.pendingRestarts().join();
+        ClientSurvey.Result clients = call.node().surveys().clients().join();
         Status status = confab.status();
         boolean isDiscovered = call.node().hasDiscovery();
         List<PeerStatus> nodes = Stream.concat(confab.peers().stream(), Stream.of(self(call, status)))
@@ -69,6 +71,7 @@ final class StatusOperation {
             SecretNote.of(living, isCommand(self(call, status))).ifPresent(notes::add);
         }
         notes.addAll(views.notes(isProtected ? unprotected : List.of()));
+        notes.addAll(ClientOperations.notes(clients));
         return new StatusView(
                 status.head().revision(),
                 status.leader(),
@@ -85,7 +88,8 @@ final class StatusOperation {
                 findings.stream().map(Diagnosis.Finding::line).toList(),
                 findings.stream().map(found -> found.code().toString()).toList(),
                 notes,
-                Optional.of(vanished));
+                Optional.of(vanished),
+                ClientOperations.views(call, clients));
     }
 
     /**

@@ -41,6 +41,7 @@ public final class Client extends Instance {
     private final Readiness readiness;
     private final Fetcher fetcher;
     private final Poller poller;
+    private final Reporter reporter;
     private final ClientStart start;
     private final ClientHealth health;
     private final ContactProblem contact;
@@ -59,6 +60,7 @@ public final class Client extends Instance {
         this.readiness = new Readiness(name().name(), new PeerRejections(System::nanoTime));
         this.fetcher = new Fetcher(upstream, layers, local, threads, file);
         this.poller = new Poller(fetcher, threads, options.liveWithin(), new SplittableRandom(), this::afterPoll);
+        this.reporter = new Reporter(options, layers, upstream, reads, threads);
         this.health = new ClientHealth(
                 options, threads, local, readiness, poller, () -> diskFailure().isPresent());
         this.contact = new ContactProblem(name(), upstream.url(), poller, health, readiness);
@@ -105,6 +107,7 @@ public final class Client extends Instance {
         if (!isClosed.get()) {
             threads.loop().execute(start::afterPoll);
             contact.log();
+            reporter.afterPoll(poller.last());
         }
     }
 
@@ -231,6 +234,7 @@ public final class Client extends Instance {
         health.close();
         listenerWaits.close();
         reads.close();
+        reporter.sayGoodbye(options.closeWithin());
         var unused = threads.apart(upstream::abort); // closing a TLS connection may block
         threads.endLoop(untilNanos);
         fetcher.close();

@@ -27,11 +27,11 @@ final class Poller implements ClientHealth.Contact {
     private final Duration waitMax;
     private final RandomGenerator random;
     private final Runnable afterPoll;
-    private volatile Outcome last = new Outcome(Optional.empty(), 0);
+    private volatile Outcome last = new Outcome(Optional.empty(), 0, false);
     private volatile boolean hasBeenServed;
 
     /** @param failures how many polls in a row have failed */
-    record Outcome(Optional<RequestFailure> failure, int failures) {}
+    record Outcome(Optional<RequestFailure> failure, int failures, boolean hasNews) {}
 
     /** @param afterPoll runs on the polling thread, and delays the next poll */
     Poller(Fetcher fetcher, NodeThreads threads, Duration liveWithin, RandomGenerator random, Runnable afterPoll) {
@@ -72,10 +72,10 @@ final class Poller implements ClientHealth.Contact {
         try {
             boolean hasNews = fetcher.fetch(isServed() ? waitMax : Duration.ZERO);
             pause = hasNews ? Duration.ZERO : IDLE_MIN.minusNanos(System.nanoTime() - beginNanos);
-            last = new Outcome(Optional.empty(), 0);
+            last = new Outcome(Optional.empty(), 0, hasNews);
             hasBeenServed = true;
         } catch (RequestFailure e) {
-            last = new Outcome(Optional.of(e), last.failures() + 1);
+            last = new Outcome(Optional.of(e), last.failures() + 1, false);
             pause = backOff(last.failures(), random);
         } finally {
             try {

@@ -131,7 +131,7 @@ final class Upstream {
         http.setRequestProperty("Accept", "*/*");
         http.setRequestProperty("Authorization", "Bearer " + token);
         if (request.body().length > 0) {
-            http.setRequestProperty("Content-Type", "application/json");
+            http.setRequestProperty("Content-Type", "application/octet-stream");
             http.setDoOutput(true);
         }
         return http;

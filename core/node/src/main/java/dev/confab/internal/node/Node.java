@@ -32,6 +32,7 @@ import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.codec.Sha256;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.usage.ClientSurvey;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterAdmin;
 import dev.confab.internal.voters.VoterLifecycle;
@@ -105,8 +106,9 @@ public final class Node extends Instance {
         this.readiness = network.readiness;
         this.context = network.context(
                 clock, threads, local, !isObserver && !options.nodeMetadata().isAgent());
-        this.rollouts = new NodeRollouts(
-                context, reads, network.survey, () -> voting.join().isVoting(), System::nanoTime);
+        ClientSurvey clients = new ClientSurvey(context, network.survey, System::nanoTime);
+        this.rollouts =
+                new NodeRollouts(context, reads, clients, () -> voting.join().isVoting(), System::nanoTime);
         this.writing = new Writing(context, reads, random, this::allShown);
         this.agreement = new Agreement(context, local, network, random);
         voting.complete(agreement.lifecycle);
@@ -143,7 +145,7 @@ public final class Node extends Instance {
                 network.gossip, network.transport, () -> settings.rejected().size(), System::nanoTime);
         HealthSurvey health = new HealthSurvey(
                 context, network.survey, rejectingNodes, healthAnswers(name, problems, settings, cluster));
-        this.surveys = new Surveys(context, reads, network.survey, rollouts, health);
+        this.surveys = new Surveys(context, reads, network.survey, clients, rollouts, health);
         this.overrideLog = new OverrideLog(reads, readiness, threads.checks());
         this.warmUp = WarmUp.of(options, local.replica(), nodeHealth::connection);
         this.parts = List.of(
@@ -157,7 +159,7 @@ public final class Node extends Instance {
                 agreement.protocol,
                 agreement.leaderTasks,
                 rollouts,
-                new RolloutDriver(context, agreement.protocol, network.survey, random, System::nanoTime),
+                new RolloutDriver(context, agreement.protocol, clients, random, System::nanoTime),
                 network.survey,
                 warmUp,
                 writing.sender);

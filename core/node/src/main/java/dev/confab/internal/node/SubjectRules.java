@@ -14,7 +14,8 @@ final class SubjectRules {
             // Their protocols decide message by message what they take from whom.
             case "gossip.membership", "gossip.formation", "gossip.broadcast" -> SubjectRule.AMONG_MEMBERS;
             // What a node says of itself, and hints that are checked.
-            case "gossip.voters",
+            case "clients.reports",
+                    "gossip.voters",
                     "keys.hidden",
                     "namespace.layers",
                     "namespace.usage",

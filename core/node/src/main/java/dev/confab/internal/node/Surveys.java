@@ -7,6 +7,8 @@ import dev.confab.internal.rollout.Forecast;
 import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.usage.AdoptionSurvey;
+import dev.confab.internal.usage.ClientReports;
+import dev.confab.internal.usage.ClientSurvey;
 import dev.confab.internal.usage.HidingSurvey;
 import dev.confab.internal.usage.LayerSurvey;
 import dev.confab.internal.usage.RestartSurvey;
@@ -36,6 +38,7 @@ public final class Surveys {
 
     private final Executor loop;
     private final NodeRollouts rollouts;
+    private final ClientSurvey clients;
     private final AdoptionSurvey adoption;
     private final UsageSurvey usage;
     private final LayerSurvey layers;
@@ -47,14 +50,21 @@ public final class Surveys {
     private final RecentReports recentReports;
     private final PendingFutures pending = new PendingFutures();
 
-    Surveys(NodeContext context, ReadPath reads, Survey survey, NodeRollouts rollouts, HealthSurvey health) {
+    Surveys(
+            NodeContext context,
+            ReadPath reads,
+            Survey survey,
+            ClientSurvey clients,
+            NodeRollouts rollouts,
+            HealthSurvey health) {
         this.loop = context.threads().loop();
         this.rollouts = rollouts;
-        this.adoption = new AdoptionSurvey(context, reads, survey, rollouts::hasTold);
-        this.usage = new UsageSurvey(context, reads, survey);
-        this.layers = new LayerSurvey(context, reads, survey);
-        this.restarts = new RestartSurvey(context, reads.beans(), survey);
-        this.hiding = new HidingSurvey(context, reads, survey);
+        this.clients = clients;
+        this.adoption = new AdoptionSurvey(context, reads, clients, rollouts::hasTold);
+        this.usage = new UsageSurvey(context, reads, clients);
+        this.layers = new LayerSurvey(context, reads, clients);
+        this.restarts = new RestartSurvey(context, reads.beans(), clients.nodes());
+        this.hiding = new HidingSurvey(context, reads, clients);
         this.sealing = new SealingSurvey(context.gossip(), survey, reads.keyring());
         this.health = health;
         this.copies = new CopySurvey(context, survey);
@@ -77,13 +87,23 @@ public final class Surveys {
         return onLoop(restarts::ask);
     }
 
+    /** All clients. Call it after {@link #pendingRestarts} or {@link #awaitApplied}, whose answers show which nodes have any. */
+    public CompletableFuture<ClientSurvey.Result> clients() {
+        return onLoop(() -> clients.ask(ClientSurvey.ALL, ClientSurvey.Detail.SUMMARY));
+    }
+
+    /** Those that clients have sent to this node. */
+    public ClientReports clientReports() {
+        return clients.reports();
+    }
+
     /** Takes keys by their namespaces. */
     public CompletableFuture<HidingSurvey.Result> hiddenKeys(Map<String, ? extends Collection<String>> keys) {
         if (keys.isEmpty()) {
             return CompletableFuture.completedFuture(new HidingSurvey.Result(List.of(), List.of()));
         }
-        byte[] question = HidingSurvey.question(keys);
-        return onLoop(() -> hiding.ask(question));
+        List<HidingSurvey.Keys> asked = HidingSurvey.examined(keys);
+        return onLoop(() -> hiding.ask(asked));
     }
 
     public CompletableFuture<SealingSurvey.Result> sealing(String prefix, String keyId) {

@@ -9,6 +9,7 @@ import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.state.rollout.RolloutProgress;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.text.NameList;
+import dev.confab.internal.usage.ClientSurvey;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
 import java.time.Instant;
@@ -29,12 +30,14 @@ final class Forecaster {
     private final boolean isPaused;
     private final RolloutKeys keys;
     private final RolloutAccess access;
+    private final ClientReaders clients;
     private final RolloutRecord rollout;
     private final List<String> steps = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private String leftOutForKey = "";
 
-    Forecaster(Command.StartRollout start, RolloutKeys keys, RolloutAccess access) {
+    Forecaster(Command.StartRollout start, RolloutKeys keys, RolloutAccess access, ClientSurvey.Result found) {
+        this.clients = new ClientReaders(keys, found);
         this.plan = start.plan();
         this.isPaused = start.isPaused();
         this.keys = keys;
@@ -51,6 +54,7 @@ final class Forecaster {
 
     Forecast forecast(List<Member> nodes, Reports answers, VoterRisk voters) {
         String end = end(nodes, answers, voters);
+        clients.notice().ifPresent(steps::add);
         return new Forecast(steps, warnings, end);
     }
 
@@ -152,7 +156,9 @@ final class Forecaster {
     }
 
     private Optional<String> stallForLeftOut(Readers readers) {
-        return readers.leftOut(access).map(why -> stall("at step 1", why));
+        return readers.leftOut(access)
+                .or(() -> clients.untried(readers.unread()))
+                .map(why -> stall("at step 1", why));
     }
 
     /** Release 0.2.0 reports its readers only for rollouts that have started. */

@@ -1,8 +1,8 @@
 package dev.confab.internal.rollout;
 
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.usage.MarkedSurvey;
 import dev.confab.rollout.Evidence;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -28,16 +28,16 @@ record Reports(Map<PeerId, NodeReport> byNode, Map<PeerId, String> certificates,
             new NodeReport(0, false, NodeReport.Role.UNKNOWN, false, List.of(), Map.of());
 
     /** Asks those nodes. On the node loop, where the future completes. */
-    static CompletableFuture<Reports> ask(Survey survey, Collection<MemberView> nodes) {
+    static CompletableFuture<Reports> ask(MarkedSurvey survey, Collection<MemberView> nodes) {
         return ask(survey, nodes, new byte[0]);
     }
 
     /** As {@link #ask}, and also about those keys; see {@link NodeReport#PREVIEW}. */
-    static CompletableFuture<Reports> askAbout(RolloutKeys keys, Survey survey, Collection<MemberView> nodes) {
+    static CompletableFuture<Reports> askAbout(RolloutKeys keys, MarkedSurvey survey, Collection<MemberView> nodes) {
         return ask(survey, nodes, keys.encode());
     }
 
-    private static CompletableFuture<Reports> ask(Survey survey, Collection<MemberView> nodes, byte[] question) {
+    private static CompletableFuture<Reports> ask(MarkedSurvey survey, Collection<MemberView> nodes, byte[] question) {
         Map<PeerId, NodeReport> byNode = new HashMap<>();
         Map<PeerId, String> certificates = new HashMap<>();
         return survey.ask(nodes, NodeReport.SUBJECT, question, (node, certificate, answer) -> {

@@ -5,7 +5,6 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.gossip.Steppable;
-import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.raft.Ledger;
@@ -24,6 +23,7 @@ import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.usage.ClientSurvey;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterProtocol;
 import dev.confab.internal.write.BatchFactory;
@@ -64,7 +64,7 @@ public final class RolloutDriver implements Steppable {
 
     private final NodeContext context;
     private final VoterProtocol voters;
-    private final Survey survey;
+    private final ClientSurvey clients;
     private final Random random;
     private final LongSupplier nanoTime;
     private final Map<String, RolloutJudge> judges = new LinkedHashMap<>();
@@ -75,10 +75,10 @@ public final class RolloutDriver implements Steppable {
     private long nextRoundNanos;
 
     public RolloutDriver(
-            NodeContext context, VoterProtocol voters, Survey survey, Random random, LongSupplier nanoTime) {
+            NodeContext context, VoterProtocol voters, ClientSurvey clients, Random random, LongSupplier nanoTime) {
         this.context = context;
         this.voters = voters;
-        this.survey = survey;
+        this.clients = clients;
         this.random = random;
         this.nanoTime = nanoTime;
         voters.withdrawCandidatesBy(this::withdraw);
@@ -159,8 +159,19 @@ public final class RolloutDriver implements Steppable {
                 .filter(node -> judges.values().stream().anyMatch(judge -> isNeeded.test(judge, node.member())))
                 .toList();
         nextRoundNanos = nanoTime.getAsLong() + Math.max(ROUND_NANOS, asked.size() * NANOS_PER_NODE);
-        answers = Reports.ask(survey, asked);
+        answers = Reports.ask(clients.nodes(), asked)
+                .thenCompose(reports -> askClients().thenApply(done -> reports));
         return answers;
+    }
+
+    private CompletableFuture<Void> askClients() {
+        Set<String> namespaces = judges.values().stream()
+                .flatMap(judge -> judge.namespacesOfClients().stream())
+                .collect(Collectors.toSet());
+        return namespaces.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : clients.ask(namespaces, ClientSurvey.Detail.WITH_KEYS)
+                        .thenAccept(found -> judges.values().forEach(judge -> judge.onClients(found)));
     }
 
     private void identify() {

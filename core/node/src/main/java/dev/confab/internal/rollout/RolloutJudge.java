@@ -9,6 +9,7 @@ import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.text.NameList;
 import dev.confab.internal.text.ReleasedText;
+import dev.confab.internal.usage.ClientSurvey;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
@@ -35,6 +36,7 @@ final class RolloutJudge {
     private final RolloutKeys keys;
     private final Fleet fleet;
     private Readers readers;
+    private ClientReaders clients;
     private RolloutRecord rollout;
     private Round round = new Round(-1, 0, Map.of(), Set.of(), 0);
     private RolloutAccess access = RolloutAccess.OFF;
@@ -45,6 +47,7 @@ final class RolloutJudge {
         this.rollout = rollout;
         this.keys = keys;
         this.readers = new Readers(rollout, keys);
+        this.clients = new ClientReaders(keys, ClientSurvey.Result.NONE);
         this.fleet = new Fleet(rollout);
     }
 
@@ -106,6 +109,15 @@ final class RolloutJudge {
     /** Takes the answers on a voter that does not lead. */
     void identify(Reports reports) {
         fleet.identify(reports);
+    }
+
+    /** The namespaces whose clients it has to know before it decides: none, unless a step is over and a key has no reader. */
+    Set<String> namespacesOfClients() {
+        return isObserved() && !readers.unread().isEmpty() ? keys.byNamespace().keySet() : Set.of();
+    }
+
+    void onClients(ClientSurvey.Result found) {
+        clients = new ClientReaders(keys, found);
     }
 
     private boolean asksAll(VoterRisk voters) {
@@ -205,7 +217,13 @@ final class RolloutJudge {
             return Optional.empty();
         }
         StepEvidence evidence = new StepEvidence(rollout, fleet, readers, reports.withKeysFor(access));
-        Optional<String> gap = evidence.gap(keys, sinceNanos).or(() -> readers.leftOut(access));
+        Optional<String> gap = evidence.gap(keys, sinceNanos)
+                .or(() -> readers.leftOut(access))
+                .or(() -> clients.unknown(readers.unread()));
+        Optional<String> untried = clients.untried(readers.unread());
+        if (gap.isEmpty() && untried.isPresent()) {
+            return control(RolloutAction.PAUSE, untried.get());
+        }
         return gap.isPresent()
                 ? pauseAfter(evidenceNanosMax(), withLeftOut("too little evidence: " + gap.get()))
                 : control(RolloutAction.ADVANCE, withMissingKey(evidence.note(keys)));

@@ -17,6 +17,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** The keys that a rollout changes. Reports refer to them by number, in the order of namespace and key. Immutable. */
 record RolloutKeys(boolean isForRequests, SortedMap<String, SortedSet<String>> byNamespace) {
@@ -60,6 +62,19 @@ record RolloutKeys(boolean isForRequests, SortedMap<String, SortedSet<String>> b
         BitSet all = new BitSet();
         all.set(0, byNamespace.values().stream().mapToInt(Set::size).sum());
         return all;
+    }
+
+    /** Returns a new set with the numbers of the keys that pass the test for their namespace. */
+    BitSet matching(Function<String, Predicate<String>> testByNamespace) {
+        BitSet numbers = new BitSet();
+        int number = 0;
+        for (String namespace : byNamespace.keySet()) {
+            Predicate<String> test = testByNamespace.apply(namespace);
+            for (String key : in(namespace)) {
+                numbers.set(number++, test.test(key));
+            }
+        }
+        return numbers;
     }
 
     /** Names the keys of those numbers, for people. */

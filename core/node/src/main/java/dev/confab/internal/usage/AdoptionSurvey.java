@@ -4,15 +4,14 @@ import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.SerialExecutor;
-import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.watch.AdoptionOfClients;
 import dev.confab.rollout.Adoption;
-import dev.confab.settings.Rejection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,7 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 
-/** Finds out who has applied a revision: asks all nodes, then again those that have not. Confined to the node loop. */
+/** Finds out who has applied a revision: asks all nodes, then again those that have not, and each time about clients. Confined to the node loop. */
 public final class AdoptionSurvey {
 
     private static final String SUBJECT = "revision.applied";
@@ -33,13 +32,15 @@ public final class AdoptionSurvey {
 
     private final NodeContext context;
     private final ReadPath reads;
-    private final Survey survey;
+    private final MarkedSurvey survey;
+    private final ClientSurvey clients;
 
     /** Also answers other nodes. The predicate says, on the loop, whether settings and listeners have all up to a revision. */
-    public AdoptionSurvey(NodeContext context, ReadPath reads, Survey survey, LongPredicate hasTold) {
+    public AdoptionSurvey(NodeContext context, ReadPath reads, ClientSurvey clients, LongPredicate hasTold) {
         this.context = context;
         this.reads = reads;
-        this.survey = survey;
+        this.survey = clients.nodes();
+        this.clients = clients;
         survey.answer(SUBJECT, question -> {
             long epoch = question.readVarLong();
             long revision = question.readVarLong();
@@ -65,12 +66,8 @@ public final class AdoptionSurvey {
                 .commit(revision)
                 .map(recent -> recent.commit().changes())
                 .orElse(List.of());
-        return reads.settings()
-                .usage()
-                .rejected(revision, changes)
-                .or(() -> reads.settings().beans().of(revision, changes))
-                .map(Rejection::toString)
-                .or(() -> reads.failureAt(revision).map(Throwable::getMessage))
+        return RejectedRevision.find(reads, revision, changes)
+                .map(RejectedRevision::reason)
                 .orElse("");
     }
 
@@ -91,10 +88,13 @@ public final class AdoptionSurvey {
         private final List<String> applied = new ArrayList<>();
         private final SortedMap<String, String> rejecting = new TreeMap<>();
         private final CompletableFuture<Adoption> done = new CompletableFuture<>();
+        private final long beginNanos = clients.nanoTime();
+        private ClientAdoption ofClients;
 
         Wait(long revision, double share) {
             this.revision = revision;
             this.share = share;
+            this.ofClients = new ClientAdoption(context.replica(), revision, ClientSurvey.Result.NONE);
             context.gossip()
                     .applications()
                     .forEach(node -> awaited.add(node.member().id()));
@@ -115,10 +115,15 @@ public final class AdoptionSurvey {
                         answered.add(node);
                         onAnswer(node, answer);
                     })
-                    .thenAccept(outdated -> {
+                    .thenCompose(outdated -> {
                         pending.retainAll(answered);
                         awaited.removeIf(this::hasLeft);
-                        if (done.isDone() || isReached() || outdated.containsAll(awaited)) {
+                        boolean areNodesSettled = isReached() || outdated.containsAll(awaited);
+                        return askClients(pause.equals(PAUSE_MIN))
+                                .thenApply(areSettled -> areSettled && areNodesSettled);
+                    })
+                    .thenAccept(isSettled -> {
+                        if (done.isDone() || isSettled) {
                             finish();
                         } else {
                             context.threads()
@@ -127,6 +132,17 @@ public final class AdoptionSurvey {
                                             () -> ask(Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX))));
                         }
                     });
+        }
+
+        /** Completes with whether they are settled. */
+        private CompletableFuture<Boolean> askClients(boolean isFirst) {
+            if (isFirst) { // the time may end before the answers come
+                ofClients = new ClientAdoption(context.replica(), revision, clients.unanswered());
+            }
+            return clients.ask(ClientSurvey.ALL, ClientSurvey.Detail.SUMMARY).thenApply(found -> {
+                ofClients = new ClientAdoption(context.replica(), revision, found);
+                return ofClients.isSettled(share, Duration.ofNanos(clients.nanoTime() - beginNanos));
+            });
         }
 
         private void onAnswer(PeerId node, byte[] answer) {
@@ -154,7 +170,10 @@ public final class AdoptionSurvey {
         }
 
         void finish() {
-            done.complete(new Adoption(revision, isReached(), applied, rejecting, awaited(true), awaited(false)));
+            Adoption byClients = ofClients.result(share);
+            boolean isReached = isReached() && byClients.isReached();
+            done.complete(AdoptionOfClients.attach(
+                    new Adoption(revision, isReached, applied, rejecting, awaited(true), awaited(false)), byClients));
         }
 
         private List<String> awaited(boolean hasAnswered) {

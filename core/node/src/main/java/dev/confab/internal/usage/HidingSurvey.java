@@ -1,7 +1,6 @@
 package dev.confab.internal.usage;
 
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.ReadPath;
@@ -17,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds out on which nodes some keys are hidden, or override a sealed value, by one question to each node. Confined to the node loop. */
@@ -28,7 +29,8 @@ public final class HidingSurvey {
     private static final String SUBJECT = "keys.hidden";
 
     private final NodeContext context;
-    private final Survey survey;
+    private final MarkedSurvey survey;
+    private final ClientSurvey clients;
 
     public record HiddenKey(String namespace, String key, Hider by) {}
 
@@ -43,18 +45,20 @@ public final class HidingSurvey {
     public record Result(List<Finding> findings, List<String> outdated) {}
 
     /** Also answers other nodes. */
-    public HidingSurvey(NodeContext context, ReadPath reads, Survey survey) {
+    public HidingSurvey(NodeContext context, ReadPath reads, ClientSurvey clients) {
         this.context = context;
-        this.survey = survey;
+        this.survey = clients.nodes();
+        this.clients = clients;
         survey.answer(SUBJECT, question -> {
             int max = question.remaining();
             List<Keys> asked = question.readList(max, () -> Keys.read(question, max));
             return CompletableFuture.supplyAsync(
-                    () -> answer(reads, asked), context.threads().checks());
+                    () -> encode(find(reads, asked)), context.threads().checks());
         });
     }
 
-    private record Keys(String namespace, List<String> names) {
+    /** The keys of one namespace in a question. */
+    public record Keys(String namespace, List<String> names) {
 
         static Keys read(WireReader reader, int max) {
             return new Keys(reader.readString(max), reader.readList(max, () -> reader.readString(max)));
@@ -65,8 +69,8 @@ public final class HidingSurvey {
         }
     }
 
-    /** Returns the question for those keys, by namespace. On any thread. */
-    public static byte[] question(Map<String, ? extends Collection<String>> keysByNamespace) {
+    /** Returns as many of those keys, by namespace, as one question has. On any thread. */
+    public static List<Keys> examined(Map<String, ? extends Collection<String>> keysByNamespace) {
         List<Keys> asked = new ArrayList<>();
         int charsLeft = QUESTION_CHARS_MAX;
         for (var keys : keysByNamespace.entrySet()) {
@@ -83,28 +87,57 @@ public final class HidingSurvey {
                 asked.add(new Keys(keys.getKey(), names));
             }
         }
-        WireWriter writer = WireWriter.create().writeCount(asked.size());
-        asked.forEach(keys -> keys.write(writer));
-        return writer.toBytes();
+        return asked;
+    }
+
+    static byte[] question(List<Keys> asked) {
+        return WireWriter.create()
+                .writeList(asked, (writer, keys) -> keys.write(writer))
+                .toBytes();
     }
 
     /** Leaves out the nodes that do not answer. */
-    public CompletableFuture<Result> ask(byte[] question) {
+    public CompletableFuture<Result> ask(List<Keys> asked) {
         Map<ByteBuffer, Finding> byAnswer = new HashMap<>();
         return survey.ask(
                         context.gossip().applications(),
                         SUBJECT,
-                        question,
+                        question(asked),
                         (node, answer) -> byAnswer.computeIfAbsent(ByteBuffer.wrap(answer), first -> decode(answer))
                                 .nodes()
                                 .add(node.name()))
-                .thenApply(outdated -> new Result(
-                        List.copyOf(byAnswer.values()),
-                        outdated.stream().map(PeerId::name).sorted().toList()));
+                .thenCompose(outdated -> askClients(asked)
+                        .thenApply(ofClients -> new Result(
+                                Stream.concat(byAnswer.values().stream(), ofClients.stream())
+                                        .toList(),
+                                outdated.stream().map(PeerId::name).sorted().toList())));
+    }
+
+    private CompletableFuture<Collection<Finding>> askClients(List<Keys> asked) {
+        return clients.ask(asked.stream().map(Keys::namespace).toList(), ClientSurvey.Detail.WITH_KEYS)
+                .thenApplyAsync(
+                        found -> findings(found.living(), asked),
+                        context.threads().checks());
+    }
+
+    /** A client reports on all its stored keys. Its finding has those that were asked about. */
+    private static Collection<Finding> findings(List<KnownClient> clients, List<Keys> asked) {
+        Map<String, Set<String>> names = new HashMap<>();
+        asked.forEach(keys -> names.put(keys.namespace(), new HashSet<>(keys.names())));
+        Predicate<HiddenKey> isAsked =
+                one -> names.getOrDefault(one.namespace(), Set.of()).contains(one.key());
+        return KnownClient.alike(clients).stream()
+                .map(group -> new Finding(
+                        group.get(0).hidden(isAsked),
+                        group.get(0).overSealed(isAsked),
+                        group.stream()
+                                .map(client -> client.name() + KnownClient.SUFFIX)
+                                .collect(Collectors.toSet())))
+                .toList();
     }
 
     /** Sorted, so that nodes which hide the same give the same bytes. */
-    private static byte[] answer(ReadPath reads, List<Keys> asked) {
+    static Finding find(ReadPath reads, List<Keys> asked) {
         List<HiddenKey> hidden = new ArrayList<>();
         List<HiddenKey> overSealed = new ArrayList<>();
         for (Keys keys : asked) {
@@ -114,9 +147,13 @@ public final class HidingSurvey {
             hiders.forEach((key, by) -> hidden.add(new HiddenKey(keys.namespace(), key, by)));
             sealed.forEach((key, layer) -> overSealed.add(new HiddenKey(keys.namespace(), key, layer)));
         }
+        return new Finding(hidden, overSealed, Set.of());
+    }
+
+    static byte[] encode(Finding finding) {
         return WireWriter.create()
-                .writeList(hidden, HidingSurvey::write)
-                .writeList(overSealed, HidingSurvey::write)
+                .writeList(finding.keys(), HidingSurvey::write)
+                .writeList(finding.overSealed(), HidingSurvey::write)
                 .toBytes();
     }
 
@@ -127,7 +164,7 @@ public final class HidingSurvey {
                 .writeString(one.by().name());
     }
 
-    private static Finding decode(byte[] answer) {
+    static Finding decode(byte[] answer) {
         WireReader reader = WireReader.of(answer);
         return new Finding(readKeys(reader, answer.length), readKeys(reader, answer.length), new HashSet<>());
     }

@@ -3,6 +3,7 @@ package dev.confab.internal.usage;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.watch.Selection;
 import dev.confab.internal.watch.WatchUsage;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * What the settings and listeners of one node read in one namespace. Immutable.
@@ -22,6 +24,9 @@ import java.util.function.Supplier;
  * @param missing what they look for and no layer has
  */
 record KeyReads(Set<String> settingKeys, Set<String> watchedKeys, Set<String> watchedPrefixes, Set<String> missing) {
+
+    static final KeyReads NONE = new KeyReads(Set.of(), Set.of(), Set.of(), Set.of());
+    static final KeyReads ALL = new KeyReads(Set.of(), Set.of(), Set.of(""), Set.of());
 
     /** No key begins so. Nodes before 0.6.0 therefore ignore such entries, and as they send none, no key seems unbound there. */
     private static final String UNBOUND = "\0";
@@ -65,6 +70,15 @@ record KeyReads(Set<String> settingKeys, Set<String> watchedKeys, Set<String> wa
                 .filter(key -> !(onlyBound && prefix.isEmpty() && watchedKeys.contains(UNBOUND + key)))
                 .forEach(read::add));
         return read;
+    }
+
+    /** Whether that key is read, and not known to be only watched with its namespace. It need not be stored. */
+    boolean binds(String key) {
+        return settingKeys.contains(KeyGroups.uniform(key))
+                || watchedKeys.contains(key)
+                || (watchedPrefixes.contains("") && !watchedKeys.contains(UNBOUND + key))
+                || IntStream.rangeClosed(1, key.length())
+                        .anyMatch(end -> watchedPrefixes.contains(key.substring(0, end)));
     }
 
     /** Sorted, so that nodes which read the same give the same bytes. */

@@ -1,7 +1,6 @@
 package dev.confab.internal.usage;
 
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
@@ -27,7 +26,8 @@ public final class LayerSurvey {
     private static final String SUBJECT = "namespace.layers";
 
     private final NodeContext context;
-    private final Survey survey;
+    private final MarkedSurvey survey;
+    private final ClientSurvey clients;
 
     /** Whose lists are wanted: those of the namespace's own applications, or also of those below it. */
     public enum Scope {
@@ -45,9 +45,10 @@ public final class LayerSurvey {
     public record Result(Map<List<String>, Set<String>> applications, int silent, int older) {}
 
     /** Also answers other nodes. */
-    public LayerSurvey(NodeContext context, ReadPath reads, Survey survey) {
+    public LayerSurvey(NodeContext context, ReadPath reads, ClientSurvey clients) {
         this.context = context;
-        this.survey = survey;
+        this.survey = clients.nodes();
+        this.clients = clients;
         survey.answer(SUBJECT, question -> {
             String namespace = question.readString(question.remaining());
             Scope scope = question.readBoolean() ? Scope.OWN_AND_BELOW : Scope.OWN;
@@ -73,7 +74,16 @@ public final class LayerSurvey {
                             .computeIfAbsent(list, first -> new HashSet<>())
                             .add(application));
                 })
-                .thenApply(older -> new Result(applications, unanswered.size() - older.size(), older.size()));
+                .thenCompose(older -> clients.ask(Set.of(namespace), ClientSurvey.Detail.SUMMARY)
+                        .thenApply(found -> {
+                            for (KnownClient client : found.living()) {
+                                lists(List.of(new Layers(List.of(), client.layers())), namespace, scope)
+                                        .forEach(list -> applications
+                                                .computeIfAbsent(list, first -> new HashSet<>())
+                                                .add(client.application()));
+                            }
+                            return new Result(applications, unanswered.size() - older.size(), older.size());
+                        }));
     }
 
     /**

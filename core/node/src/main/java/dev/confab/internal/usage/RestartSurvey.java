@@ -1,7 +1,6 @@
 package dev.confab.internal.usage;
 
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
@@ -24,10 +23,10 @@ public final class RestartSurvey {
     private static final String SUBJECT = "restarts.pending";
 
     private final NodeContext context;
-    private final Survey survey;
+    private final MarkedSurvey survey;
 
     /** Also answers other nodes. */
-    public RestartSurvey(NodeContext context, BeanContainer beans, Survey survey) {
+    public RestartSurvey(NodeContext context, BeanContainer beans, MarkedSurvey survey) {
         this.context = context;
         this.survey = survey;
         survey.answer(

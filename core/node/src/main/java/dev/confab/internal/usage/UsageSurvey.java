@@ -2,7 +2,6 @@ package dev.confab.internal.usage;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.Attachments;
-import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.wire.WireWriter;
@@ -29,18 +28,20 @@ import java.util.stream.Stream;
 public final class UsageSurvey {
 
     private static final String SUBJECT = "namespace.usage";
-    private static final String APPLICATION_LABEL = "application";
+    static final String APPLICATION_LABEL = "application";
 
     /** By key, the applications that have bound it, or may have. */
     private static final Attachments<Usage, Map<String, List<String>>> BOUND = new Attachments<>(Map.of());
 
     private final NodeContext context;
-    private final Survey survey;
+    private final MarkedSurvey survey;
+    private final ClientSurvey clients;
 
     /** Also answers other nodes. */
-    public UsageSurvey(NodeContext context, ReadPath reads, Survey survey) {
+    public UsageSurvey(NodeContext context, ReadPath reads, ClientSurvey clients) {
         this.context = context;
-        this.survey = survey;
+        this.survey = clients.nodes();
+        this.clients = clients;
         survey.answer(SUBJECT, question -> {
             String namespace = question.readString(question.remaining());
             return CompletableFuture.supplyAsync(
@@ -63,8 +64,9 @@ public final class UsageSurvey {
                         (node, answer) -> applicationsByAnswer
                                 .computeIfAbsent(ByteBuffer.wrap(answer), absent -> new HashSet<>())
                                 .add(unanswered.remove(node)))
+                .thenCompose(outdated -> clients.ask(Set.of(namespace), ClientSurvey.Detail.WITH_KEYS))
                 .thenApplyAsync(
-                        outdated -> usage(namespace, applicationsByAnswer, unanswered),
+                        found -> usage(namespace, byReads(applicationsByAnswer, found, namespace), unanswered),
                         context.threads().checks());
     }
 
@@ -75,16 +77,26 @@ public final class UsageSurvey {
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // each wraps a whole array
-    private Usage usage(
-            String namespace, Map<ByteBuffer, Set<String>> applicationsByAnswer, Map<PeerId, String> silent) {
+    private static Map<KeyReads, Set<String>> byReads(
+            Map<ByteBuffer, Set<String>> applicationsByAnswer, ClientSurvey.Result found, String namespace) {
+        Map<KeyReads, Set<String>> byReads = new HashMap<>();
+        applicationsByAnswer.forEach((answer, applications) -> byReads.computeIfAbsent(
+                        KeyReads.decode(answer.array()), first -> new HashSet<>())
+                .addAll(applications));
+        KnownClient.alike(found.clients())
+                .forEach(group -> byReads.computeIfAbsent(group.get(0).keyReads(namespace), first -> new HashSet<>())
+                        .addAll(group.stream().map(KnownClient::application).toList()));
+        return byReads;
+    }
+
+    private Usage usage(String namespace, Map<KeyReads, Set<String>> applicationsByReads, Map<PeerId, String> silent) {
         Namespace values = context.replica().state().namespace(namespace);
         NavigableSet<String> keys = new TreeSet<>(values.keys());
         SortedMap<String, List<String>> readers = new TreeMap<>();
         SortedMap<String, List<String>> missing = new TreeMap<>();
         Map<String, List<String>> bound = new HashMap<>();
         add(Set.copyOf(silent.values()), keys, bound);
-        applicationsByAnswer.forEach((answer, applications) -> {
-            KeyReads reads = KeyReads.decode(answer.array());
+        applicationsByReads.forEach((reads, applications) -> {
             add(applications, reads.among(values, keys, false), readers);
             add(applications, reads.among(values, keys, true), bound);
             add(applications, reads.missing(), missing);

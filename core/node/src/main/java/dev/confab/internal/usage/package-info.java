@@ -2,7 +2,8 @@
  * Who has a revision ({@link dev.confab.internal.usage.AdoptionSurvey}), who reads which keys ({@link
  * dev.confab.internal.usage.UsageSurvey}), who reads something else in their place ({@link dev.confab.internal.usage.HidingSurvey}),
  * and who has which layers ({@link dev.confab.internal.usage.LayerSurvey}).
- * Nodes are asked when somebody wants to know; nothing is collected in between.
+ * Nodes are asked when somebody wants to know; nothing is collected in between. Clients cannot be asked, so they send reports, which
+ * {@link dev.confab.internal.usage.ClientSurvey} collects from the nodes that got them.
  */
 @NullMarked
 package dev.confab.internal.usage;

@@ -15,7 +15,7 @@ final class HidingSurveyTest {
                 .mapToObj(number -> "a.rather.long.key." + number)
                 .toList();
 
-        byte[] question = HidingSurvey.question(Map.of("prod", keys));
+        byte[] question = HidingSurvey.question(HidingSurvey.examined(Map.of("prod", keys)));
 
         assertThat(question.length)
                 .isBetween(HidingSurvey.QUESTION_CHARS_MAX, HidingSurvey.QUESTION_CHARS_MAX * 11 / 10);

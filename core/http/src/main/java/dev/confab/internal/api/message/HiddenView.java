@@ -1,6 +1,7 @@
 package dev.confab.internal.api.message;
 
 import dev.confab.internal.text.NameList;
+import dev.confab.internal.usage.KnownClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +61,17 @@ public record HiddenView(String namespace, String cause, Map<String, String> key
             });
             nodes.addAll(view.nodes);
         }
-        return NameList.of(keys) + (keys.size() == 1 ? singular : plural) + NameList.of(hiders) + " on " + nodes.size()
-                + (nodes.size() == 1 ? " node: " : " nodes: ") + NameList.of(nodes);
+        return NameList.of(keys) + (keys.size() == 1 ? singular : plural) + NameList.of(hiders) + " on "
+                + counted(nodes) + ": " + NameList.of(nodes);
+    }
+
+    private static String counted(Set<String> names) {
+        long clients =
+                names.stream().filter(name -> name.endsWith(KnownClient.SUFFIX)).count();
+        long nodes = names.size() - clients;
+        String ofNodes = nodes + (nodes == 1 ? " node" : " nodes");
+        return clients == 0
+                ? ofNodes
+                : (nodes == 0 ? "" : ofNodes + " and ") + clients + (clients == 1 ? " client" : " clients");
     }
 }

@@ -32,7 +32,24 @@ public interface NodeMessages {
             List<PendingRestarts.Key> restarts,
             Optional<List<HiddenView>> hiddenKeys,
             List<String> hiddenKeysUnknown,
-            Optional<List<HiddenView>> overSealed) {}
+            Optional<List<HiddenView>> overSealed,
+            Optional<ClientAdoptionView> clients) {}
+
+    /** The clients whose layers the revisions touch. Each is in one of the first four. */
+    record ClientAdoptionView(
+            List<String> applied,
+            Map<String, String> rejecting,
+            List<String> pending,
+            List<String> silent,
+            List<PendingRestarts.Key> restarts) {
+
+        public static final ClientAdoptionView NONE =
+                new ClientAdoptionView(List.of(), Map.of(), List.of(), List.of(), List.of());
+
+        public int count() {
+            return applied.size() + rejecting.size() + pending.size() + silent.size();
+        }
+    }
 
     /** The hidden keys, the nodes whose release cannot report any, and the plaintext that overrides a sealed value, if any does. */
     record HiddenKeysView(
@@ -54,7 +71,21 @@ public interface NodeMessages {
             List<String> problems,
             List<String> problemCodes,
             List<String> notes,
-            Optional<List<String>> vanished) {}
+            Optional<List<String>> vanished,
+            Optional<List<ClientView>> clients) {}
+
+    record ClientView(
+            String client,
+            String application,
+            String principal,
+            List<String> layers,
+            String state,
+            long revision,
+            long heardMillisAgo,
+            List<String> rejections,
+            List<RestartView> pendingRestarts) {}
+
+    record ReportTaken(long counter) {}
 
     record NodeView(
             String node,

@@ -1,0 +1,296 @@
+package dev.confab.cli;
+
+import static dev.confab.cli.ShopCluster.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.ClientOptions;
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.LayeredMap;
+import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.fixtures.FreePorts;
+import dev.confab.internal.local.BeanContainer;
+import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.replica.LayeredView;
+import dev.confab.internal.replica.Layers;
+import dev.confab.internal.settings.BeanRejections.Failure;
+import dev.confab.rollout.Adoption;
+import dev.confab.rollout.RolloutPhase;
+import dev.confab.rollout.Step;
+import dev.confab.settings.Setting;
+import dev.confab.watch.Watch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What commands and the API say of real clients, which report to another node than the one that asks. */
+@Tag("slow")
+final class CommandsWithClientsTest {
+
+    @RegisterExtension
+    static final ShopCluster shop = ShopCluster.ofThree();
+
+    private final List<Confab> clients = new ArrayList<>();
+
+    @TempDir
+    Path home;
+
+    @AfterEach
+    void closeClients() {
+        clients.forEach(Confab::close);
+    }
+
+    @Test
+    void shouldCountOnlyClientsWhoseLayersChangeAndForgetThemAtTheirGoodbye() throws IOException {
+        Confab client = client("web-1", "good/web");
+        client("mail-1", "good/mail");
+        Setting<Integer> size = client.layered("good", "web").setting("size", Integer.class, 0);
+
+        Ended own = shop.run("put", "good/web", "size", "2", "--wait");
+        int applied = size.get();
+        Ended shared = shop.run("put", "good", "size", "3", "--wait");
+        Ended other = shop.run("put", "good/other", "size", "4", "--wait", "--json");
+        closeClients();
+        Ended after = shop.run("put", "good/web", "size", "5", "--wait");
+
+        assertThat(own.out()).endsWith("applied by 3 of 3 nodes and 1 of 1 client\n");
+        assertThat(applied).isEqualTo(2);
+        assertThat(shared.out()).endsWith("and 2 of 2 clients\n");
+        assertThat(shared.err())
+                .isEqualTo("warning: size is hidden by the layer good/web on 1 client: web-1 (client)\n");
+        assertThat(other.out()).doesNotContain("client");
+        assertThat(after.out()).endsWith("applied by 3 of 3 nodes\n");
+        assertThat(after.err()).isEmpty();
+    }
+
+    @Test
+    void shouldFailTheWaitButNotTheCheckIfAClientRejectsAValue() throws IOException {
+        Setting<Integer> size = client("bad-1", "bad").layered("bad").setting("size", Integer.class, 1);
+
+        Ended put = shop.run("put", "bad", "size", "many", "--wait");
+        Ended status = shop.run("status", "--check");
+        Ended json = shop.run("status", "--json");
+        Ended other = shop.run("put", "bad", "other", "1", "--wait");
+        Ended corrected = shop.run("put", "bad", "size", "2", "--wait");
+
+        assertThat(put.exitCode()).isEqualTo(1);
+        assertThat(put.out()).endsWith("applied by 3 of 3 nodes and 0 of 1 client\n");
+        assertThat(put.err()).startsWith("bad-1 (client) rejects it: size").doesNotContain("many");
+        assertThat(status.exitCode()).isZero();
+        assertThat(status.out()).contains("rejected by these clients: bad-1", "note: clients of bad: bad-1");
+        assertThat(json.out()).contains("{\"client\":\"bad-1\"", "\"rejections\":[\"size");
+        assertThat(other.exitCode()).isZero();
+        assertThat(corrected.exitCode()).isZero();
+        assertThat(size.get()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldFindARejectionAmongQuickCommits() throws IOException {
+        Setting<Integer> size = client("quick-1", "quick").layered("quick").setting("size", Integer.class, 1);
+
+        long overwritten = put("quick", "size", "many");
+        long bad = put("quick", "size", "more");
+        long good = put("quick", "other", "1");
+
+        assertThat(adoption(good).clients().applied()).containsExactly("quick-1");
+        assertThat(adoption(overwritten).clients().rejecting()).containsOnlyKeys("quick-1");
+        assertThat(adoption(bad).clients().rejecting()).containsOnlyKeys("quick-1");
+        assertThat(adoption(bad).isReached()).isFalse();
+        assertThat(adoption(bad).applied()).containsExactly("orders-1", "orders-2", "orders-3");
+        assertThat(size.get()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldFindARemovalThatABeanRejectsAndAKeyThatNeedsARestart() throws IOException {
+        put("beans", "url", "a");
+        Confab client = client("beans-1", "beans");
+        ReadPath reads = NodeAccess.CONFAB.get().instance(client).reads();
+        LayeredView view = reads.views().of(new Layers(List.of(), List.of("beans", "global")));
+        reads.beans().add(new NeedsRestart());
+        LayeredMap layers = client.layered("beans");
+        layers.listen(Watch.namespace(), event -> {
+            Failure failure = new Failure("pool", Set.of("url"), Set.of("url"), "it is required");
+            reads.settings()
+                    .beans()
+                    .replace(this, view.present(), layers.get("url").isEmpty() ? List.of(failure) : List.of());
+        });
+
+        Ended port = shop.run("put", "beans", "port", "1", "--wait");
+        Ended removed = shop.run("remove", "beans", "url", "--wait");
+
+        assertThat(port.exitCode()).isZero();
+        assertThat(port.err()).contains("beans-1 (client)", "restart");
+        assertThat(removed.exitCode()).isEqualTo(1);
+        assertThat(removed.err()).contains("beans-1 (client) rejects it: url", "it is required");
+    }
+
+    @Test
+    void shouldWaitForTheListenerOfAClient() throws IOException {
+        CompletableFuture<Void> release = new CompletableFuture<>();
+        client("slow-1", "slow").layered("slow").listen(Watch.namespace(), event -> release.join());
+        try {
+            long revision = put("slow", "a", "1");
+            await().atMost(PATIENCE)
+                    .until(() -> shop.node()
+                            .awaitApplied(revision, 1, Duration.ofMillis(200))
+                            .join()
+                            .clients()
+                            .pending()
+                            .contains("slow-1"));
+
+            Ended ended = shop.run("put", "slow", "a", "1", "--wait=1s");
+            release.complete(null);
+
+            assertThat(ended.exitCode()).isEqualTo(3);
+            assertThat(ended.err()).contains("not applied yet by these clients: slow-1");
+            assertThat(adoption(revision).clients().applied()).containsExactly("slow-1");
+        } finally {
+            release.complete(null);
+        }
+    }
+
+    @Test
+    void shouldOnlyWarnOfAClientThatStopsReporting() throws IOException {
+        client("gone-1", "gone");
+        Files.writeString(home.resolve("gone-1"), "a-token-that-no-node-knows-0123456789abcdef");
+
+        Ended ended = shop.run("put", "gone", "a", "1", "--wait");
+
+        assertThat(ended.exitCode()).isZero();
+        assertThat(ended.out()).endsWith("applied by 3 of 3 nodes and 0 of 1 client\n");
+        assertThat(ended.err())
+                .isEqualTo("warning: these clients have not reported the change, and may be asleep or gone: gone-1\n");
+    }
+
+    @Test
+    void shouldNameAClientAmongTheReadersAndLearnItsLayers() throws IOException {
+        put("added", "size", "1");
+        Confab client = client("users-1", "users", options -> options.layers("users", "added", "global"));
+        Setting<Integer> size =
+                client.layered("users").withLayers("users", "added", "global").setting("size", Integer.class, 0);
+        adoption(put("users", "other", "1"));
+
+        Ended explained = shop.run("explain", "users", "size");
+
+        assertThat(shop.node().usage("added").join().readers()).containsEntry("size", List.of("users-1"));
+        assertThat(explained.out()).contains("added");
+        assertThat(size.get()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldPauseARolloutThatOnlyAClientReadsUntilANodeReadsItToo() throws IOException {
+        Setting<Integer> size = client("tried-1", "tried").layered("tried").setting("size", Integer.class, 0);
+        adoption(put("tried", "size", "1"));
+
+        Ended started = shop.run("rollout", "start", "tried", "size=2", "--steps=1", "--observe=100ms");
+        String id = shop.node().rollouts().stream()
+                .filter(one -> one.namespaces().contains("tried"))
+                .findAny()
+                .orElseThrow()
+                .id();
+        await().atMost(PATIENCE).until(() -> shop.node().rollout(id).status().phase() != RolloutPhase.RUNNING);
+
+        assertThat(started.exitCode()).isZero();
+        assertThat(started.out() + started.err())
+                .contains("clients get the values only at the promotion: tried-1", "it would pause");
+        assertThat(shop.node().rollout(id).status().phase()).isEqualTo(RolloutPhase.PAUSED);
+        assertThat(shop.node().rollout(id).status().note())
+                .startsWith("only clients read tried size")
+                .contains("tried-1");
+        assertThat(size.get()).isEqualTo(1);
+
+        try (Confab node = Confab.start(ConfabOptions.builder()
+                        .cluster(shop.nodes().name())
+                        .listen(FreePorts.addresses(1).get(0))
+                        .seeds(shop.nodes().addresses())
+                        .build())
+                .awaitReady(PATIENCE)) {
+            Setting<Integer> onNode = node.layered("tried").setting("size", Integer.class, 0);
+            await().atMost(PATIENCE)
+                    .until(() -> shop.node()
+                                    .usage("tried")
+                                    .join()
+                                    .readers()
+                                    .get("size")
+                                    .size()
+                            == 2);
+            assertThat(shop.run("rollout", "resume", id).exitCode()).isZero();
+            await().atMost(PATIENCE).until(() -> size.get() == 2 && onNode.get() == 2);
+        }
+    }
+
+    @Test
+    void shouldPromoteARolloutWhoseKeyNoClientReads() throws IOException {
+        Setting<Integer> size = client("unread-1", "unread").layered("unread").setting("size", Integer.class, 0);
+        adoption(put("unread", "size", "1"));
+
+        String id = shop.node()
+                .rollout()
+                .put("unread", "other", "1")
+                .steps(Step.nodes(1))
+                .observe(Duration.ofMillis(100))
+                .start()
+                .join();
+
+        await().atMost(PATIENCE).until(() -> shop.node().rollout(id).status().phase() == RolloutPhase.PROMOTED);
+        assertThat(size.get()).isEqualTo(1);
+    }
+
+    private Confab client(String name, String namespace) throws IOException {
+        return client(name, namespace, UnaryOperator.identity());
+    }
+
+    /** Returns once the cluster has its first report. */
+    private Confab client(String name, String namespace, UnaryOperator<ClientOptions> more) throws IOException {
+        Path token = Files.copy(shop.nodes().home().resolve("token"), home.resolve(name));
+        ClientOptions options = ClientOptions.of("http://" + shop.nodes().apis().get(1), namespace)
+                .tokenFile(token);
+        Confab client = Confab.start(
+                ConfabOptions.builder().node(name).client(more.apply(options)).build());
+        clients.add(client);
+        long revision = put(namespace, "started", name);
+        await().atMost(PATIENCE)
+                .until(() -> adoption(revision).clients().applied().contains(name));
+        return client.awaitReady(PATIENCE);
+    }
+
+    private static long put(String namespace, String key, String value) {
+        return shop.map(namespace).put(key, value).join().revision();
+    }
+
+    private static Adoption adoption(long revision) {
+        return shop.node().awaitApplied(revision, 1, PATIENCE).join();
+    }
+
+    private static final class NeedsRestart implements BeanContainer {
+
+        @Override
+        public boolean isStarted() {
+            return true;
+        }
+
+        @Override
+        public Predicate<String> binds(String namespace) {
+            return key -> true;
+        }
+
+        @Override
+        public List<PendingRestart> pendingRestarts() {
+            return List.of(new PendingRestart("beans", "port", "server"));
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package dev.confab.internal.api;
+
+import dev.confab.internal.api.message.NodeMessages.ClientView;
+import dev.confab.internal.api.message.NodeMessages.ReportTaken;
+import dev.confab.internal.api.message.NodeMessages.RestartView;
+import dev.confab.internal.layers.LayerList;
+import dev.confab.internal.text.NameList;
+import dev.confab.internal.usage.ClientReport;
+import dev.confab.internal.usage.ClientSummary;
+import dev.confab.internal.usage.ClientSurvey;
+import dev.confab.internal.usage.KnownClient;
+import dev.confab.internal.usage.RejectedRevision;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Takes the reports of clients, and describes the clients for the status. */
+final class ClientOperations {
+
+    private static final int NOTES_OF_A_KIND_MAX = 100;
+
+    private ClientOperations() {}
+
+    /** Needs the same rights as the client's polls. */
+    static Record report(Call call) {
+        ClientReport report = ClientReport.decode(call.bodyBytes());
+        List<String> layers = ClientSummary.decode(report.summary()).layers();
+        if (layers.isEmpty()) {
+            throw new IllegalArgumentException("a report must name the client's layers, this has none");
+        }
+        LayerList.require("the layers of a report", Call.namespace(layers.get(0)), layers)
+                .forEach(call::requireReadable);
+        call.node().surveys().clientReports().put(call.caller().principals().get(0), report);
+        return new ReportTaken(report.counter());
+    }
+
+    /** Empty without clients. */
+    static Optional<List<ClientView>> views(Call call, ClientSurvey.Result found) {
+        call.reserveEntries(found.clients().size());
+        return Optional.of(found.clients().stream().map(ClientOperations::view).toList())
+                .filter(all -> !all.isEmpty());
+    }
+
+    private static ClientView view(KnownClient client) {
+        return new ClientView(
+                client.name(),
+                client.application(),
+                client.principal(),
+                client.layers(),
+                client.isSilent() ? "silent" : "alive",
+                client.finished().revision(),
+                client.age().toMillis(),
+                reasons(client).toList(),
+                client.summary().restarts().stream()
+                        .map(one -> new RestartView(one.namespace(), one.key(), one.bean()))
+                        .toList());
+    }
+
+    /** Notes, not problems: whoever has a token can send a report, and must not fail the cluster's check with it. */
+    static List<String> notes(ClientSurvey.Result found) {
+        List<KnownClient> living = found.living();
+        List<KnownClient> silent =
+                found.clients().stream().filter(KnownClient::isSilent).toList();
+        List<String> notes = new ArrayList<>();
+        addNotes(notes, living, client -> reasons(client).map(why -> why + "; rejected by these clients: "));
+        addNotes(notes, silent, client -> Stream.of("these clients have stopped reporting, and may have old values: "));
+        addNotes(
+                notes,
+                living,
+                client -> client.restarts().stream()
+                        .filter(key -> key.mayHelp())
+                        .map(key -> key.key() + " of " + key.namespace() + " waits for a restart of these clients: "));
+        addNotes(
+                notes,
+                living,
+                client -> Stream.of("clients of " + client.layers().get(0) + ": "));
+        if (!found.silentNodes().isEmpty()) {
+            notes.add("these nodes did not name their clients: " + NameList.of(found.silentNodes()));
+        }
+        return notes;
+    }
+
+    /** Adds one note for each text, followed by the clients that have it. */
+    private static void addNotes(
+            List<String> notes, List<KnownClient> clients, Function<KnownClient, Stream<String>> texts) {
+        Map<String, List<String>> namesByText = new TreeMap<>();
+        clients.forEach(client -> texts.apply(client)
+                .distinct()
+                .forEach(text -> namesByText
+                        .computeIfAbsent(text, first -> new ArrayList<>())
+                        .add(client.name())));
+        namesByText.entrySet().stream()
+                .limit(NOTES_OF_A_KIND_MAX)
+                .forEach(each -> notes.add(each.getKey() + NameList.of(each.getValue())));
+    }
+
+    private static Stream<String> reasons(KnownClient client) {
+        return client.summary().rejected().stream()
+                .map(RejectedRevision::reason)
+                .distinct();
+    }
+}

@@ -1,0 +1,217 @@
+package dev.confab.internal.client;
+
+import dev.confab.internal.concurrent.SerialExecutor;
+import dev.confab.internal.local.NodeOptions;
+import dev.confab.internal.local.NodeThreads;
+import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.state.Tokens;
+import dev.confab.internal.text.Log;
+import dev.confab.internal.usage.ClientKeys;
+import dev.confab.internal.usage.ClientReport;
+import dev.confab.internal.usage.ClientSummary;
+import dev.confab.model.Token;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends a client's reports, one at a time: when it has finished a change, each second while it works on one, and between two idle
+ * polls. Confined to the node loop, unless a method says otherwise.
+ */
+final class Reporter {
+
+    private static final Log LOG = Log.of(Reporter.class);
+
+    /** Listeners and beans do not say when they are done, so they are checked after pauses that double. */
+    private static final Duration PAUSE_MIN = Duration.ofMillis(2);
+
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
+
+    /** A change that takes less is reported only when it is finished. */
+    private static final Duration SLOW_CHANGE = Duration.ofMillis(250);
+
+    private static final Duration INTERVAL_MIN = Duration.ofMillis(50);
+    private static final Duration HEARTBEAT_MIN = Duration.ofSeconds(1);
+
+    /** How long a heartbeat may delay the next poll. After that the two use a connection each. */
+    private static final Duration HEARTBEAT_MAX = Duration.ofMillis(250);
+
+    private static final Duration GOODBYE_MAX = Duration.ofSeconds(1);
+    private static final int HEADER_BYTES_MAX = 1 << 10;
+
+    /** Behind a load balancer, single failures are normal. */
+    private static final int WARNING_AFTER_FAILURES = 5;
+
+    private final NodeOptions options;
+    private final List<String> layers;
+    private final Upstream upstream;
+    private final ReadPath reads;
+    private final NodeThreads threads;
+    private final RandomGenerator random = new SecureRandom();
+    private final long id = random.nextLong();
+    private Phase phase = Phase.IDLE;
+    private SerialExecutor.@Nullable Timer timer;
+    private CompletableFuture<Void> heartbeat = new CompletableFuture<>();
+    private Duration pause = PAUSE_MIN;
+    private Token awaited = Token.NOWHERE;
+    private Token finished = Token.NOWHERE;
+    private Token reported = Token.NOWHERE;
+    private long sentNanos = System.nanoTime();
+    private long counter;
+    private int failures;
+    private volatile boolean isServed;
+    private volatile @Nullable ClientReport last;
+
+    private enum Phase {
+        IDLE,
+        /** A report is under way, or the interval after it has not passed. */
+        SENDING
+    }
+
+    Reporter(NodeOptions options, List<String> layers, Upstream upstream, ReadPath reads, NodeThreads threads) {
+        this.options = options;
+        this.layers = layers;
+        this.upstream = upstream;
+        this.reads = reads;
+        this.threads = threads;
+    }
+
+    /** On the polling thread. After an idle poll it waits for the report, which can then use the poll's connection. */
+    void afterPoll(Poller.Outcome poll) {
+        isServed = poll.failure().isEmpty();
+        CompletableFuture<Void> sent = new CompletableFuture<>();
+        threads.loop().execute(() -> {
+            heartbeat = sent;
+            check();
+        });
+        if (isServed && !poll.hasNews()) {
+            await(sent, HEARTBEAT_MAX);
+        }
+    }
+
+    /** On any thread. Takes half of that time at most. */
+    void sayGoodbye(Duration closeWithin) {
+        ClientReport report = last;
+        if (report != null && isServed) {
+            isServed = false;
+            await(
+                    threads.apart(() -> trySend(report.asGoodbye())),
+                    Collections.min(List.of(GOODBYE_MAX, closeWithin.dividedBy(2))));
+        }
+    }
+
+    private void check() {
+        if (phase == Phase.SENDING || !isServed) {
+            heartbeat.complete(null);
+            return;
+        }
+        Token received = Tokens.of(reads.position());
+        noteProgress(received);
+        boolean isWorking = !finished.equals(received);
+        pause = isWorking ? Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX)) : PAUSE_MIN;
+        boolean isDue =
+                isWorking ? pause.compareTo(SLOW_CHANGE) > 0 : System.nanoTime() - sentNanos >= HEARTBEAT_MIN.toNanos();
+        if (isDue || !finished.equals(reported)) {
+            begin(received);
+        } else if (isWorking) {
+            later(pause, this::check);
+        } else {
+            heartbeat.complete(null);
+        }
+    }
+
+    /** An older position is remembered, or a slow listener under steady changes would never finish any. */
+    private void noteProgress(Token received) {
+        if (hasFinished(received)) {
+            finished = received;
+            awaited = received;
+        } else if (awaited.epochCounter() != received.epochCounter() || awaited.equals(finished)) {
+            awaited = received;
+        } else if (hasFinished(awaited)) {
+            finished = awaited;
+            awaited = received;
+        }
+    }
+
+    private boolean hasFinished(Token position) {
+        return !reads.isShowingBundle() && reads.beans().isStarted() && reads.hasTold(position.revision());
+    }
+
+    private void begin(Token received) {
+        long number = ++counter;
+        Token done = finished;
+        phase = Phase.SENDING;
+        sentNanos = System.nanoTime();
+        var unused = CompletableFuture.supplyAsync(
+                        () -> trySend(report(number, received, done)), task -> threads.request(task, Duration.ZERO))
+                .exceptionally(Throwable::toString)
+                .thenAcceptAsync(failure -> end(done, failure), threads.loop());
+    }
+
+    /** @param failure empty if there was none */
+    private void end(Token done, String failure) {
+        heartbeat.complete(null);
+        failures = failure.isEmpty() ? 0 : failures + 1;
+        reported = failure.isEmpty() ? done : Token.NOWHERE;
+        if (failures == WARNING_AFTER_FAILURES) {
+            LOG.warn(
+                    "[{}] its reports fail, so --wait, status and rollouts overlook this client; its values are not affected: {}",
+                    options.node(),
+                    failure);
+        }
+        Duration backOff = failures == 0 ? Duration.ZERO : Poller.backOff(failures, random);
+        later(Collections.max(List.of(INTERVAL_MIN, pause, backOff)), () -> {
+            phase = Phase.IDLE;
+            check();
+        });
+    }
+
+    private void later(Duration delay, Runnable task) {
+        if (timer != null) {
+            timer.cancel();
+        }
+        timer = threads.later(delay, task);
+    }
+
+    /** Not on the loop. */
+    private ClientReport report(long number, Token received, Token done) {
+        ByteBuffer summary =
+                ClientSummary.of(reads, options.nodeMetadata(), layers).encode();
+        ByteBuffer keys =
+                ClientKeys.encoded(reads, layers, ClientReport.BYTES_MAX - HEADER_BYTES_MAX - summary.capacity());
+        ClientReport report = new ClientReport(id, number, options.node(), received, done, summary, keys);
+        last = report;
+        return report;
+    }
+
+    /** Returns what went wrong; empty if nothing did. Not on the loop. */
+    private String trySend(ClientReport report) {
+        try {
+            upstream.send(
+                    new Upstream.Request("POST", "/v1/client-reports", report.encode(), Duration.ZERO),
+                    (answer, body) -> body.transferTo(OutputStream.nullOutputStream()));
+            return "";
+        } catch (RequestFailure e) {
+            return e.text();
+        }
+    }
+
+    private static void await(CompletableFuture<Void> sent, Duration atMost) {
+        try {
+            sent.get(atMost.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.debug("a report is late", e);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package dev.confab.internal.usage;
+
+import dev.confab.internal.replica.Replica;
+import dev.confab.internal.state.Change;
+import dev.confab.internal.state.KeyGroups;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.Tokens;
+import dev.confab.model.Token;
+import dev.confab.rollout.Adoption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Sorts the clients whose layers a revision touches by what they have made of it. One that says that it is working on the revision is
+ * pending. One that has not said so is silent: it may be asleep, so it is awaited only for a moment and never counts against the share.
+ */
+final class ClientAdoption {
+
+    /** How long a client has to report a revision. One that is working on it reports each second. */
+    static final Duration GRACE = Duration.ofSeconds(5);
+
+    private final long revision;
+    private final State state;
+    private final Token position;
+    private final Map<String, Set<String>> changedKeys = new HashMap<>(); // uniform; empty if the commit is unknown
+    private final List<String> applied = new ArrayList<>();
+    private final SortedMap<String, String> rejecting = new TreeMap<>();
+    private final List<String> pending = new ArrayList<>();
+    private final List<String> silent = new ArrayList<>();
+    private int expected; // the silent ones that may still report
+
+    ClientAdoption(Replica replica, long revision, ClientSurvey.Result found) {
+        this.revision = revision;
+        this.state = replica.state();
+        this.position = Tokens.of(state);
+        if (!found.clients().isEmpty()) {
+            replica.commit(revision)
+                    .ifPresent(recent -> recent.commit().changes().forEach(this::addChange));
+        }
+        found.clients().stream().filter(this::isTouched).forEach(this::add);
+        found.silentNodes().forEach(node -> silent.add("the clients of " + node));
+        expected += found.silentNodes().size();
+    }
+
+    private void addChange(Change change) {
+        changedKeys
+                .computeIfAbsent(change.namespace(), first -> new HashSet<>())
+                .add(KeyGroups.uniform(change.key()));
+    }
+
+    private boolean isTouched(KnownClient client) {
+        return client.layers().stream().anyMatch(layer -> isTouched(layer) || isTouched(SystemNamespaces.order(layer)));
+    }
+
+    /** Without the commit, any later change counts too: it brings the client past that revision. */
+    private boolean isTouched(String namespace) {
+        return changedKeys.isEmpty()
+                ? state.revision() < revision || state.namespace(namespace).revision() >= revision
+                : changedKeys.containsKey(namespace);
+    }
+
+    private void add(KnownClient client) {
+        if (includes(client.finished())) {
+            rejection(client)
+                    .ifPresentOrElse(
+                            one -> rejecting.put(client.name(), one.reason()), () -> applied.add(client.name()));
+        } else if (includes(client.received()) && client.age().compareTo(GRACE) <= 0) {
+            pending.add(client.name());
+        } else {
+            silent.add(client.name());
+            expected += client.isSilent() ? 0 : 1;
+        }
+    }
+
+    private boolean includes(Token reached) {
+        return reached.cluster() == position.cluster()
+                && reached.epochCounter() == position.epochCounter()
+                && reached.revision() >= revision;
+    }
+
+    /** Quick commits merge, so a client that rejects a later value of a key may never have had this one. */
+    private Optional<RejectedRevision> rejection(KnownClient client) {
+        return client.summary().rejected().stream()
+                .filter(one -> one.revision() == revision || (one.revision() > revision && wrote(client, one.key())))
+                .findFirst();
+    }
+
+    private boolean wrote(KnownClient client, String key) {
+        return client.layers().stream()
+                .anyMatch(layer -> changedKeys.getOrDefault(layer, Set.of()).contains(KeyGroups.uniform(key)));
+    }
+
+    /** Whether waiting longer is of no use, after that time. */
+    boolean isSettled(double share, Duration waited) {
+        int open = pending.size() + (waited.compareTo(GRACE) < 0 ? expected : 0);
+        return open == 0 || isReached(share, open);
+    }
+
+    Adoption result(double share) {
+        return new Adoption(revision, isReached(share, pending.size()), applied, rejecting, pending, silent);
+    }
+
+    private boolean isReached(double share, int open) {
+        int all = applied.size() + rejecting.size() + open;
+        return all == 0 || (double) applied.size() / all >= share;
+    }
+}

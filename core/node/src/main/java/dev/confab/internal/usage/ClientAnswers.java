@@ -1,0 +1,129 @@
+package dev.confab.internal.usage;
+
+import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.internal.gossip.wire.WireReader;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.usage.ClientReports.Held;
+import dev.confab.internal.usage.ClientSurvey.Detail;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+
+/** Writes, reads and merges the answers to a {@link ClientSurvey}. A part that reports share is sent and decoded once. */
+@SuppressWarnings({"ByteBufferBackingArray", "IdentityHashMapUsage"}) // each part wraps a whole array, and is shared
+final class ClientAnswers {
+
+    private ClientAnswers() {}
+
+    /** @param namespaces selects the clients by their layers; all if it is empty */
+    static byte[] encode(List<Held> all, Set<String> namespaces, Detail detail) {
+        Map<ByteBuffer, Boolean> isWanted = new IdentityHashMap<>();
+        List<Held> wanted = all.stream()
+                .filter(held -> namespaces.isEmpty()
+                        || isWanted.computeIfAbsent(
+                                held.report().summary(),
+                                part -> !Collections.disjoint(
+                                        ClientSummary.decode(part).layers(), namespaces)))
+                .toList();
+        ByteBuffer noKeys = ClientKeys.NONE.encode();
+        Map<ByteBuffer, Integer> numbers = new IdentityHashMap<>();
+        return WireWriter.create()
+                .writeList(wanted, (writer, held) -> {
+                    ClientReport report = held.report();
+                    writer.writeString(held.principal()).writeVarLong(held.age().toMillis());
+                    report.withParts(report.summary(), detail == Detail.WITH_KEYS ? report.keys() : noKeys)
+                            .write(writer, (same, part) -> writePart(same, part, numbers));
+                })
+                .toBytes();
+    }
+
+    /** Its number, and the first time also its bytes. */
+    private static void writePart(WireWriter writer, ByteBuffer part, Map<ByteBuffer, Integer> numbers) {
+        Integer known = numbers.putIfAbsent(part, numbers.size());
+        if (known == null) {
+            writer.writeCount(numbers.size() - 1).writeBytes(part.array());
+        } else {
+            writer.writeCount(known);
+        }
+    }
+
+    static List<Held> decode(byte[] answer) {
+        WireReader reader = WireReader.of(answer);
+        List<ByteBuffer> parts = new ArrayList<>();
+        return reader.readList(answer.length, () -> {
+            String principal = reader.readString(answer.length);
+            Duration age = Duration.ofMillis(reader.readVarLong());
+            return new Held(principal, ClientReport.read(reader, () -> readPart(reader, parts)), age);
+        });
+    }
+
+    private static ByteBuffer readPart(WireReader reader, List<ByteBuffer> parts) {
+        int number = reader.readCount(parts.size());
+        if (number == parts.size()) {
+            parts.add(ByteBuffer.wrap(reader.readBytes(ClientReport.BYTES_MAX)));
+        }
+        return parts.get(number);
+    }
+
+    /** Returns the clients, sorted by name. Those that share a name get a hash of their principal and id added. */
+    static List<KnownClient> merge(List<Held> all) {
+        Map<ByteBuffer, ClientSummary> summaries = new IdentityHashMap<>();
+        Map<ByteBuffer, ClientKeys> keys = new IdentityHashMap<>();
+        List<KnownClient> clients = new ArrayList<>();
+        byName(latest(all)).forEach((name, namesakes) -> {
+            for (Held held : namesakes) {
+                ClientReport report = held.report();
+                try {
+                    clients.add(new KnownClient(
+                            namesakes.size() == 1
+                                    ? name
+                                    : name + "#"
+                                            + Integer.toHexString(held.key().hashCode()),
+                            held.principal(),
+                            held.age(),
+                            report.received(),
+                            report.finished(),
+                            summaries.computeIfAbsent(report.summary(), ClientSummary::decode),
+                            keys.computeIfAbsent(report.keys(), ClientKeys::decode)));
+                } catch (MalformedException e) {
+                    // Only a faulty node passes such a report on. It must not fail the survey.
+                }
+            }
+        });
+        return clients;
+    }
+
+    /** Behind a load balancer, several nodes have reports of one client. */
+    private static Collection<Held> latest(List<Held> all) {
+        Map<ClientReports.Key, Held> latest = new HashMap<>();
+        Comparator<Held> byCounter =
+                Comparator.comparingLong(held -> held.report().counter());
+        all.forEach(held -> latest.merge(held.key(), held, BinaryOperator.maxBy(byCounter)));
+        latest.values().removeIf(held -> held.report().counter() == ClientReport.GOODBYE);
+        return latest.values();
+    }
+
+    /** A silent client is left out if one with its name and principal has reported since: it was killed and started again. */
+    private static Map<String, List<Held>> byName(Collection<Held> latest) {
+        Map<String, List<Held>> byName = new TreeMap<>();
+        Set<List<String>> seen = new HashSet<>();
+        for (Held held : latest.stream().sorted(Comparator.comparing(Held::age)).toList()) {
+            String name = held.report().name().name();
+            if (seen.add(List.of(held.principal(), name)) || held.age().compareTo(ClientReports.SILENT_AFTER) <= 0) {
+                byName.computeIfAbsent(name, first -> new ArrayList<>()).add(held);
+            }
+        }
+        return byName;
+    }
+}

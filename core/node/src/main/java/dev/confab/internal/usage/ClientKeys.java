@@ -1,0 +1,71 @@
+package dev.confab.internal.usage;
+
+import dev.confab.internal.gossip.wire.WireReader;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.layers.LayerList;
+import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.usage.HidingSurvey.Finding;
+import dev.confab.internal.usage.HidingSurvey.HiddenKey;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The part of a {@link ClientReport} with a node's answers to {@link UsageSurvey} and {@link HidingSurvey}, for all layers. Immutable. */
+public final class ClientKeys {
+
+    static final int LAYERS_MAX = LayerList.NAMES_MAX;
+    static final ClientKeys NONE = new ClientKeys(List.of(), new Finding(List.of(), List.of(), Set.of()));
+
+    private final List<KeyReads> byLayer;
+    private final Finding hiding;
+
+    private ClientKeys(List<KeyReads> byLayer, Finding hiding) {
+        this.byLayer = byLayer;
+        this.hiding = hiding;
+    }
+
+    /** Returns them encoded. If they exceed that size, they say that the client reads all keys and hides none. Not on the node loop. */
+    public static ByteBuffer encoded(ReadPath reads, List<String> layers, int bytesMax) {
+        Map<String, Set<String>> stored = new LinkedHashMap<>();
+        layers.forEach(
+                layer -> stored.put(layer, reads.stableState().namespace(layer).keys()));
+        List<KeyReads> byLayer =
+                layers.stream().map(layer -> KeyReads.of(reads, layer)).toList();
+        ByteBuffer whole = new ClientKeys(byLayer, HidingSurvey.find(reads, HidingSurvey.examined(stored))).encode();
+        return whole.capacity() <= bytesMax
+                ? whole
+                : new ClientKeys(Collections.nCopies(layers.size(), KeyReads.ALL), NONE.hiding).encode();
+    }
+
+    /** @param layer its index in the client's list; negative for another namespace */
+    KeyReads reads(int layer) {
+        return layer >= 0 && layer < byLayer.size() ? byLayer.get(layer) : KeyReads.NONE;
+    }
+
+    List<HiddenKey> hidden() {
+        return hiding.keys();
+    }
+
+    List<HiddenKey> overSealed() {
+        return hiding.overSealed();
+    }
+
+    ByteBuffer encode() {
+        return ByteBuffer.wrap(WireWriter.create()
+                .writeList(byLayer, (writer, layer) -> writer.writeBytes(layer.encode()))
+                .writeBytes(HidingSurvey.encode(hiding))
+                .toBytes());
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // it wraps a whole array
+    static ClientKeys decode(ByteBuffer bytes) {
+        WireReader reader = WireReader.of(bytes.array());
+        int max = bytes.capacity();
+        return new ClientKeys(
+                reader.readList(LAYERS_MAX, () -> KeyReads.decode(reader.readBytes(max))),
+                HidingSurvey.decode(reader.readBytes(max)));
+    }
+}

@@ -1,0 +1,176 @@
+package dev.confab.internal.usage;
+
+import dev.confab.replica.BoundExceededException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+
+/** The last report of each client that has reached this node, in bounded memory. Old ones go at the next call. Thread-safe. */
+public final class ClientReports {
+
+    /** A client reports after each poll, so it has missed two. */
+    public static final Duration SILENT_AFTER = Duration.ofSeconds(20);
+
+    static final Duration KEPT_MAX = Duration.ofMinutes(5);
+    static final int BYTES_MAX = 8 << 20;
+    static final int PRINCIPAL_BYTES_MAX = 2 << 20;
+
+    /** About what a report takes on the heap without its two parts, and what a part takes besides its bytes. */
+    private static final int REPORT_BYTES = 400;
+
+    private static final int PART_BYTES = 150;
+
+    /** A survey decodes a part, which then takes several times its size. */
+    private static final int PART_FACTOR = 4;
+
+    private final LongSupplier nanoTime;
+    private final Map<Key, Entry> entries = new LinkedHashMap<>(); // the oldest first
+    private final Map<String, Account> accounts = new HashMap<>();
+    private long bytes;
+
+    /** With the principal, so that a client cannot replace the report of one with another token. */
+    record Key(String principal, long id) {}
+
+    /** A report, and how long ago it came. */
+    record Held(String principal, ClientReport report, Duration age) {
+
+        Key key() {
+            return new Key(principal, report.id());
+        }
+    }
+
+    private record Entry(Account account, ClientReport report, long sinceNanos) {}
+
+    private record Part(ByteBuffer bytes, int uses) {}
+
+    public ClientReports(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
+    /**
+     * Keeps that report, unless a later one of the client is here. Silent clients make room for it.
+     *
+     * @throws BoundExceededException if there is no room; the client's previous report is gone then
+     */
+    public synchronized void put(String principal, ClientReport report) {
+        dropExpired();
+        Key key = new Key(principal, report.id());
+        Entry known = entries.get(key);
+        if (known != null && known.report.counter() >= report.counter()) {
+            return;
+        }
+        Account account = accounts.computeIfAbsent(principal, Account::new);
+        Entry entry = new Entry(account, account.add(report), nanoTime.getAsLong());
+        if (known != null) {
+            release(known);
+            entries.remove(key);
+        }
+        makeRoom(account);
+        long own = account.bytes;
+        long all = bytes;
+        if (own > PRINCIPAL_BYTES_MAX || all > BYTES_MAX) {
+            release(entry);
+            throw own > PRINCIPAL_BYTES_MAX
+                    ? new BoundExceededException(
+                            "reportBytesOfPrincipalMax",
+                            PRINCIPAL_BYTES_MAX,
+                            own,
+                            "give each application its own token")
+                    : new BoundExceededException("reportBytesMax", BYTES_MAX, all, "serve the clients by more nodes");
+        }
+        entries.put(key, entry);
+    }
+
+    synchronized boolean isEmpty() {
+        dropExpired();
+        return entries.isEmpty();
+    }
+
+    synchronized List<Held> all() {
+        dropExpired();
+        return entries.values().stream()
+                .map(entry -> new Held(entry.account.principal, entry.report, age(entry)))
+                .toList();
+    }
+
+    private void dropExpired() {
+        for (Iterator<Entry> oldest = entries.values().iterator(); oldest.hasNext(); ) {
+            Entry entry = oldest.next();
+            if (age(entry).compareTo(KEPT_MAX) <= 0) {
+                return;
+            }
+            oldest.remove();
+            release(entry);
+        }
+    }
+
+    private void makeRoom(Account account) {
+        Iterator<Entry> oldest = entries.values().iterator();
+        while ((account.bytes > PRINCIPAL_BYTES_MAX || bytes > BYTES_MAX) && oldest.hasNext()) {
+            Entry entry = oldest.next();
+            if (age(entry).compareTo(SILENT_AFTER) <= 0) {
+                return;
+            } else if (account.bytes <= PRINCIPAL_BYTES_MAX || entry.account.equals(account)) {
+                oldest.remove();
+                release(entry);
+            }
+        }
+    }
+
+    private void release(Entry entry) {
+        entry.account.remove(entry.report);
+        if (entry.account.bytes == 0) {
+            accounts.remove(entry.account.principal);
+        }
+    }
+
+    private Duration age(Entry entry) {
+        return Duration.ofNanos(nanoTime.getAsLong() - entry.sinceNanos);
+    }
+
+    /** The memory of one principal. Equal parts of its reports are kept, and counted, once. */
+    private final class Account {
+
+        private final String principal;
+        private final Map<ByteBuffer, Part> parts = new HashMap<>();
+        private long bytes;
+
+        Account(String principal) {
+            this.principal = principal;
+        }
+
+        ClientReport add(ClientReport report) {
+            charge(REPORT_BYTES);
+            return report.withParts(use(report.summary(), 1), use(report.keys(), 1));
+        }
+
+        void remove(ClientReport report) {
+            charge(-REPORT_BYTES);
+            use(report.summary(), -1);
+            use(report.keys(), -1);
+        }
+
+        private ByteBuffer use(ByteBuffer content, int change) {
+            Part before = Objects.requireNonNullElse(parts.remove(content), new Part(content, 0));
+            int uses = before.uses + change;
+            if (uses > 0) {
+                parts.put(before.bytes, new Part(before.bytes, uses));
+            }
+            if (uses == 0 || before.uses == 0) {
+                charge(change * (PART_BYTES + PART_FACTOR * content.capacity()));
+            }
+            return before.bytes;
+        }
+
+        private void charge(int amount) {
+            bytes += amount;
+            ClientReports.this.bytes += amount;
+        }
+    }
+}

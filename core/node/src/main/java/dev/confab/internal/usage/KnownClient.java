@@ -1,0 +1,87 @@
+package dev.confab.internal.usage;
+
+import dev.confab.internal.usage.HidingSurvey.HiddenKey;
+import dev.confab.model.Token;
+import dev.confab.rollout.PendingRestarts;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * A client, by the latest report that any node has of it. Immutable.
+ *
+ * @param name differs from those of the other clients in its survey
+ * @param age of the report
+ * @param keys empty unless the survey asked for them
+ */
+public record KnownClient(
+        String name,
+        String principal,
+        Duration age,
+        Token received,
+        Token finished,
+        ClientSummary summary,
+        ClientKeys keys) {
+
+    /** Follows the name of a client in a list of nodes. No node's name has a blank. */
+    public static final String SUFFIX = " (client)";
+
+    /** Whether it sleeps, is cut off, or has ended without a goodbye. */
+    public boolean isSilent() {
+        return age.compareTo(ClientReports.SILENT_AFTER) > 0;
+    }
+
+    public List<String> layers() {
+        return summary.layers();
+    }
+
+    /** As {@link dev.confab.rollout.Usage} names it. */
+    public String application() {
+        return summary.application().isEmpty() ? name : summary.application();
+    }
+
+    public List<PendingRestarts.Key> restarts() {
+        return summary.restarts().stream()
+                .map(one -> new PendingRestarts.Key(name + SUFFIX, one.namespace(), one.key(), one.bean()))
+                .toList();
+    }
+
+    /** Returns a test of whether a change of a key in that namespace reaches a setting, a bean, or a listener that names it. */
+    public Predicate<String> reads(String namespace) {
+        Set<String> hidden = new HashSet<>();
+        keys.hidden().stream().filter(one -> one.namespace().equals(namespace)).forEach(one -> hidden.add(one.key()));
+        KeyReads reads = keyReads(namespace);
+        return key -> reads.binds(key) && !hidden.contains(key);
+    }
+
+    /** Groups the clients that have reported the same on the same layers, so that each group is examined once. */
+    public static Collection<List<KnownClient>> alike(List<KnownClient> clients) {
+        return clients.stream()
+                .collect(Collectors.groupingBy(
+                        client -> List.of(client.keys, client.layers()), LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    KeyReads keyReads(String namespace) {
+        return keys.reads(layers().indexOf(namespace));
+    }
+
+    List<HiddenKey> hidden(Predicate<HiddenKey> isAsked) {
+        return inLayers(keys.hidden(), isAsked);
+    }
+
+    List<HiddenKey> overSealed(Predicate<HiddenKey> isAsked) {
+        return inLayers(keys.overSealed(), isAsked);
+    }
+
+    private List<HiddenKey> inLayers(Collection<HiddenKey> reported, Predicate<HiddenKey> isAsked) {
+        return reported.stream()
+                .filter(one -> layers().contains(one.namespace()) && isAsked.test(one))
+                .toList();
+    }
+}

@@ -1,0 +1,74 @@
+package dev.confab.internal.usage;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.wire.WireReader;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * A {@link Survey} in which a node that holds reports of clients marks its answer. Only such nodes get the question about clients, so
+ * a cluster without clients sends no byte more, and a node of an older release is never asked. Confined to the node loop.
+ *
+ * <p>The mark is one last byte, which older releases skip. An answer must end with a text or a count: neither can end with that byte.
+ */
+public final class MarkedSurvey {
+
+    private static final byte MARK = (byte) 0xff;
+
+    private final Survey survey;
+    private final ClientReports reports;
+    private final Set<PeerId> marked = new HashSet<>();
+
+    MarkedSurvey(Survey survey, ClientReports reports) {
+        this.survey = survey;
+        this.reports = reports;
+    }
+
+    /** See {@link Survey#answer}. */
+    public void answer(String subject, Function<WireReader, CompletableFuture<byte[]>> answerer) {
+        survey.answer(subject, question -> answerer.apply(question).thenApply(this::mark));
+    }
+
+    /** See {@link Survey#ask}. */
+    public CompletableFuture<Set<PeerId>> ask(
+            Collection<MemberView> nodes, String subject, byte[] question, BiConsumer<PeerId, byte[]> onAnswer) {
+        return ask(nodes, subject, question, (node, certificate, answer) -> onAnswer.accept(node, answer));
+    }
+
+    /** See {@link Survey#ask}. */
+    public CompletableFuture<Set<PeerId>> ask(
+            Collection<MemberView> nodes, String subject, byte[] question, Survey.AnswerHandler handler) {
+        return survey.ask(nodes, subject, question, (node, certificate, answer) -> {
+            boolean isMarked = answer.length > 0 && answer[answer.length - 1] == MARK;
+            var unused = isMarked ? marked.add(node) : marked.remove(node);
+            handler.onAnswer(node, certificate, isMarked ? Arrays.copyOf(answer, answer.length - 1) : answer);
+        });
+    }
+
+    /** Returns those of the living nodes whose last answer was marked, and forgets all others. */
+    List<MemberView> markedAmong(List<MemberView> living) {
+        List<MemberView> nodes = living.stream()
+                .filter(node -> marked.contains(node.member().id()))
+                .toList();
+        marked.retainAll(nodes.stream().map(node -> node.member().id()).collect(Collectors.toSet()));
+        return nodes;
+    }
+
+    private byte[] mark(byte[] answer) {
+        if (reports.isEmpty()) {
+            return answer;
+        }
+        byte[] longer = Arrays.copyOf(answer, answer.length + 1);
+        longer[answer.length] = MARK;
+        return longer;
+    }
+}

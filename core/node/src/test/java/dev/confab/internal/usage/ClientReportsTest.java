@@ -1,0 +1,148 @@
+package dev.confab.internal.usage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.local.BeanContainer.PendingRestart;
+import dev.confab.model.Token;
+import dev.confab.replica.BoundExceededException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Two nodes behind a load balancer, in virtual time. */
+final class ClientReportsTest {
+
+    private long nowNanos;
+    private final ClientReports first = new ClientReports(() -> nowNanos);
+    private final ClientReports second = new ClientReports(() -> nowNanos);
+
+    @Test
+    void shouldTakeTheHighestCounterOfAnyNode() {
+        first.put("ann", report("web", 7, 3));
+        pass(Duration.ofSeconds(1));
+        first.put("ann", report("web", 7, 1));
+        second.put("ann", report("web", 7, 2));
+
+        assertThat(clients()).map(client -> client.finished().revision()).containsExactly(3L);
+    }
+
+    @Test
+    void shouldLetAGoodbyeBeatReportsOnOtherNodesAndLateOnes() {
+        first.put("ann", report("web", 7, 1));
+        second.put("ann", report("web", 7, 1).asGoodbye());
+        second.put("ann", report("web", 7, 2));
+
+        assertThat(clients()).isEmpty();
+    }
+
+    @Test
+    void shouldLetNoPrincipalReplaceOrEndTheReportOfAnother() {
+        first.put("ann", report("web", 7, 1));
+        first.put("bob", report("web", 7, 9));
+        second.put("eve", report("web", 7, 1).asGoodbye());
+
+        assertThat(clients()).map(KnownClient::principal).containsExactlyInAnyOrder("ann", "bob");
+        assertThat(clients()).map(KnownClient::name).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void shouldCallAClientSilentAndThenForgetIt() {
+        first.put("ann", report("web", 7, 1));
+
+        pass(ClientReports.SILENT_AFTER.plusSeconds(1));
+        assertThat(clients()).map(KnownClient::isSilent).containsExactly(true);
+        pass(ClientReports.KEPT_MAX);
+        assertThat(first.isEmpty()).isTrue();
+    }
+
+    @Test
+    void shouldLeaveOutASilentClientThatHasStartedAgain() {
+        first.put("ann", report("web", 7, 1));
+        pass(ClientReports.SILENT_AFTER.plusSeconds(1));
+        second.put("ann", report("web", 8, 1));
+
+        assertThat(clients()).map(KnownClient::isSilent).containsExactly(false);
+    }
+
+    @Test
+    void shouldKeepRoomForOthersAndForUpdatesIfOnePrincipalIsFull() {
+        assertThatThrownBy(() -> fill("ann"))
+                .isInstanceOf(BoundExceededException.class)
+                .hasMessageContaining("own token");
+        int held = first.all().size();
+
+        first.put("ann", report("web", 0, 2));
+        first.put("bob", report("mail", 0, 1));
+
+        assertThat(held).isBetween(5_000, 5_300);
+        assertThat(first.all()).hasSize(held + 1);
+    }
+
+    @Test
+    void shouldRefuseBeyondTheNodesLimitUntilClientsAreSilent() {
+        for (String principal : List.of("a", "b", "c", "d")) {
+            assertThatThrownBy(() -> fill(principal)).hasMessageContaining("own token");
+        }
+        assertThatThrownBy(() -> fill("e")).hasMessageContaining("more nodes");
+
+        pass(ClientReports.SILENT_AFTER.plusSeconds(1));
+
+        assertThatThrownBy(() -> fill("f")).hasMessageContaining("own token");
+    }
+
+    @Test
+    void shouldRefuseAReportThatIsCutOrTooLarge() {
+        byte[] whole = report("web", 7, 1).encode();
+
+        assertThat(ClientReport.decode(whole)).isEqualTo(report("web", 7, 1));
+        for (int length = 0; length < whole.length; length++) {
+            byte[] cut = Arrays.copyOf(whole, length);
+            assertThatIllegalArgumentException().isThrownBy(() -> ClientReport.decode(cut));
+        }
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ClientReport.decode(Arrays.copyOf(whole, ClientReport.BYTES_MAX + 1)));
+    }
+
+    @Test
+    void shouldIgnoreWhatAClientSaysOfOtherNamespaces() {
+        ClientSummary summary = new ClientSummary(
+                "", List.of("prod", "global"), List.of(), List.of(new PendingRestart("other", "a", "b")));
+
+        assertThat(ClientSummary.decode(summary.encode()).restarts()).isEmpty();
+    }
+
+    private void fill(String principal) {
+        ClientReport like = report("web", 0, 1);
+        LongStream.range(0, 10_000)
+                .forEach(id -> first.put(
+                        principal,
+                        new ClientReport(
+                                id, 1, like.name(), like.received(), like.finished(), like.summary(), like.keys())));
+    }
+
+    private List<KnownClient> clients() {
+        return ClientAnswers.merge(Stream.of(first, second)
+                .map(node -> ClientAnswers.encode(node.all(), Set.of("prod"), ClientSurvey.Detail.WITH_KEYS))
+                .flatMap(answer -> ClientAnswers.decode(answer).stream())
+                .toList());
+    }
+
+    private void pass(Duration time) {
+        nowNanos += time.toNanos();
+    }
+
+    /** Its revision is its counter. */
+    private static ClientReport report(String name, long id, long counter) {
+        Token position = new Token(1, 1, 1, counter);
+        ClientSummary summary = new ClientSummary("", List.of("prod", "global"), List.of(), List.of());
+        return new ClientReport(
+                id, counter, PeerId.of(name), position, position, summary.encode(), ClientKeys.NONE.encode());
+    }
+}
