@@ -260,7 +260,7 @@ paths:
       operationId: getExcerpt
       summary: For Confab's own client, its layers at one revision, in a binary form. Needs READ on each layer, also on an empty one.
       description: |
-        Has the layers, orders, schemas and seals that changed after `after`; all of them without it, or if it is of another cluster or epoch.
+        Has the layers, orders, schemas, expiries and seals that changed after `after`; all of them without it, or if it is of another cluster or epoch.
         A node that no leader confirms answers 503, except without `after`. `masked` is refused. Other programs use `/v1/layers`.
       parameters: [{name: after, in: query, schema: {$ref: '#/components/schemas/Position'}, description: The position of what the client has.},
                    {$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/wait'}]

@@ -510,7 +510,7 @@ public final class Confab implements AutoCloseable {
 
     /**
      * How far this node has come. Two nodes with equal heads hold the same configuration. A bundle has no head: while it is
-     * what is read, this says how much of the cluster's history has come, as a rule nothing.
+     * what is read, this says how much of the cluster's history has come, as a rule nothing. The head of a client has no hash chain.
      */
     public Head head() {
         return instance.reads().position().head();

@@ -13,15 +13,16 @@ import dev.confab.Transaction;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.fixtures.SeededTest;
 import dev.confab.format.ConfigFormat;
-import dev.confab.gossip.wire.Head;
 import dev.confab.internal.node.Instance;
 import dev.confab.internal.replica.CandidateOverlay;
 import dev.confab.internal.replica.ReplicaObserver;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.Tokens;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
+import dev.confab.model.Token;
 import dev.confab.model.VersionedValue;
 import dev.confab.rollout.Step;
 import dev.confab.schema.Rule;
@@ -65,7 +66,7 @@ final class ClientRuleTest {
     @TempDir
     Path home;
 
-    private final Map<Head, State> ofVoter = new ConcurrentHashMap<>();
+    private final Map<Token, State> ofVoter = new ConcurrentHashMap<>();
     private final List<State> ofClient = new CopyOnWriteArrayList<>();
     private final List<Heard> heardByVoter = new CopyOnWriteArrayList<>();
     private final List<Heard> heardByClient = new CopyOnWriteArrayList<>();
@@ -131,8 +132,8 @@ final class ClientRuleTest {
     }
 
     private void assertIsPartOfANodesState(State state) {
-        assertThat(ofVoter).containsKey(state.head());
-        State whole = ofVoter.get(state.head());
+        assertThat(ofVoter).containsKey(Tokens.of(state));
+        State whole = ofVoter.get(Tokens.of(state));
         List<String> needed = LAYERS.stream()
                 .flatMap(layer -> Stream.of(
                         layer,
@@ -304,7 +305,7 @@ final class ClientRuleTest {
 
     private void startVoter(String directory) {
         voter = cluster.start(withKeys(cluster.voter(directory)));
-        observe(voter, state -> ofVoter.put(state.head(), state));
+        observe(voter, state -> ofVoter.put(Tokens.of(state), state));
         listen(voter, heardByVoter);
     }
 

@@ -89,7 +89,7 @@ final class ClientTest {
 
         voter.map("prod/neighbour").put("a", "0").join();
         client.awaitListeners(PATIENCE);
-        assertThat(client.head()).isEqualTo(voter.head());
+        assertThat(client.token()).isEqualTo(voter.token());
         voter.transaction()
                 .put("prod", "a", "1")
                 .put("prod/orders", "b", "2")

@@ -83,7 +83,7 @@ final class Fetcher {
                 upstream.send(new Upstream.Request("GET", target(base, waitMax), new byte[0], waitMax), this::read);
         State next = Excerpt.merge(base, answer.parts());
         Head head = next.head();
-        if (lacks(head, own.head(), isWhole || answer.asOfMillis().orElse(0) > 0)) {
+        if (lacks(next, own, isWhole || answer.asOfMillis().orElse(0) > 0)) {
             needsWhole = true;
             throw RequestFailure.unavailable(
                     upstream.url() + " leads to a node at " + head + ", which lacks commits of" + " this client at "
@@ -106,13 +106,17 @@ final class Fetcher {
     }
 
     /**
-     * Whether a node's head cannot be continued from the client's.
+     * Whether a node lacks commits of the client. An excerpt has no hash chain, so the time tells two commits of one revision apart.
      *
-     * @param mustNotLag whether it is of no use if it only lags, or it was complete after the client had its own head
+     * @param mustNotLag whether the client needs a whole state, or the node's was complete after the client had its own
      */
-    private static boolean lacks(Head node, Head own, boolean mustNotLag) {
-        return node.epoch().equals(own.epoch())
-                && (node.revision() == own.revision() ? !node.equals(own) : mustNotLag && node.isBehind(own));
+    private static boolean lacks(State node, State own, boolean mustNotLag) {
+        if (!node.head().epoch().equals(own.head().epoch())) {
+            return false;
+        }
+        return node.revision() == own.revision()
+                ? !node.time().equals(own.time())
+                : mustNotLag && node.revision() < own.revision();
     }
 
     /** Ends the fetches that wait for the loop, which drops its tasks at the end. */

@@ -29,6 +29,7 @@ public final class Excerpt {
         names.add(SystemNamespaces.CONTINUATIONS); // they decide whether a later epoch may replace a copy
         for (String layer : layers) {
             names.addAll(List.of(layer, SystemNamespaces.order(layer), SystemNamespaces.schema(layer)));
+            names.add(SystemNamespaces.expiry(layer)); // a temporary value must not stay as the last good one
             LayerList.usual(layer).forEach(prefix -> names.add(SystemNamespaces.sealRecord(prefix)));
         }
     }
