@@ -89,7 +89,7 @@ final class Child implements AutoCloseable {
 
     /** Gives it time to end in order, so that its cluster does not look for it later. */
     void terminate() throws InterruptedException {
-        process.destroy();
+        process.toHandle().destroy(); // leaves its streams open
         process.waitFor(END_SECONDS_MAX, TimeUnit.SECONDS);
     }
 

@@ -195,7 +195,11 @@ final class ClientCosts implements Harness {
                 files.all(),
                 "--confab.client.url=http://" + http,
                 "--confab.client.token-file=" + home.resolve("token"));
-        long follower = springBytes(files.all(), "--confab.seeds=" + seed, "--confab.history.on-demand=true");
+        long follower = springBytes(
+                files.all(),
+                "--confab.seeds=" + seed,
+                "--confab.listen=" + Ports.freeAddress(),
+                "--confab.history.on-demand=true");
         return new Row(
                 what,
                 Spread.text(mib(client - alone), "%.1f"),
@@ -210,12 +214,21 @@ final class ClientCosts implements Harness {
         arguments.addAll(List.of(properties));
         String classPath = jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         try (Child spring = Child.start(List.of(), classPath, SpringFiles.MAIN, arguments.toArray(String[]::new))) {
-            while (!spring.line().equals("= ready")) {
-                // the rest of its log
-            }
+            awaitReady(spring);
             long bytes = spring.liveBytes();
             spring.terminate();
             return bytes;
+        }
+    }
+
+    private static void awaitReady(Child spring) {
+        List<String> log = new ArrayList<>();
+        try {
+            while (!log.contains("= ready")) {
+                log.add(spring.line());
+            }
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException("Spring did not start:\n" + String.join("\n", log), e);
         }
     }
 
