@@ -9,7 +9,6 @@ import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.LayeredMap;
 import dev.confab.cli.ShopCluster.Ended;
-import dev.confab.fixtures.FreePorts;
 import dev.confab.internal.local.BeanContainer;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.node.NodeAccess;
@@ -37,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What commands and the API say of real clients, which report to another node than the one that asks. */
+/** What commands and the API say of real clients. A command is a member of its own, so it has to collect their reports. */
 @Tag("slow")
 final class CommandsWithClientsTest {
 
@@ -56,6 +55,7 @@ final class CommandsWithClientsTest {
 
     @Test
     void shouldCountOnlyClientsWhoseLayersChangeAndForgetThemAtTheirGoodbye() throws IOException {
+        put("good", "size", "1");
         Confab client = client("web-1", "good/web");
         client("mail-1", "good/mail");
         Setting<Integer> size = client.layered("good", "web").setting("size", Integer.class, 0);
@@ -213,12 +213,7 @@ final class CommandsWithClientsTest {
                 .contains("tried-1");
         assertThat(size.get()).isEqualTo(1);
 
-        try (Confab node = Confab.start(ConfabOptions.builder()
-                        .cluster(shop.nodes().name())
-                        .listen(FreePorts.addresses(1).get(0))
-                        .seeds(shop.nodes().addresses())
-                        .build())
-                .awaitReady(PATIENCE)) {
+        shop.withFollower(ConfabOptions.builder(), node -> {
             Setting<Integer> onNode = node.layered("tried").setting("size", Integer.class, 0);
             await().atMost(PATIENCE)
                     .until(() -> shop.node()
@@ -230,7 +225,7 @@ final class CommandsWithClientsTest {
                             == 2);
             assertThat(shop.run("rollout", "resume", id).exitCode()).isZero();
             await().atMost(PATIENCE).until(() -> size.get() == 2 && onNode.get() == 2);
-        }
+        });
     }
 
     @Test
@@ -256,8 +251,8 @@ final class CommandsWithClientsTest {
 
     /** Returns once the cluster has its first report. */
     private Confab client(String name, String namespace, UnaryOperator<ClientOptions> more) throws IOException {
-        Path token = Files.copy(shop.nodes().home().resolve("token"), home.resolve(name));
-        ClientOptions options = ClientOptions.of("http://" + shop.nodes().apis().get(1), namespace)
+        Path token = Files.copy(Path.of(shop.urlEnvironment().get("CONFAB_TOKEN_FILE")), home.resolve(name));
+        ClientOptions options = ClientOptions.of(shop.urlEnvironment().get("CONFAB_URL"), namespace)
                 .tokenFile(token);
         Confab client = Confab.start(
                 ConfabOptions.builder().node(name).client(more.apply(options)).build());

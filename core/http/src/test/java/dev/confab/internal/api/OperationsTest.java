@@ -48,7 +48,7 @@ final class OperationsTest extends SharedCluster {
                     .filteredOn(name -> !name.startsWith("header"))
                     .hasSameElementsAs(Stream.concat(inPath, inQuery).toList());
             assertThat(OpenApi.operation(route).has("requestBody"))
-                    .isEqualTo(route.kind() == Route.Kind.WITH_BODY || route.kind() == Route.Kind.QUESTION);
+                    .isEqualTo(route.kind() != Route.Kind.MEMORY && route.kind() != Route.Kind.BLOCKING);
         }
         assertThat(OpenApi.FILE
                         .object("components")
@@ -95,7 +95,7 @@ final class OperationsTest extends SharedCluster {
                 .lines()
                 .forEach(example -> use.accept(new ApiClient(served.port, served.issuer.token("root")), example));
 
-        assertThat(unused).isEmpty();
+        assertThat(unused).map(Route::path).containsExactly("/v1/client-reports"); // see ClientOperationsTest
         admin.send("GET nothing").is("404 not-found");
         admin.send("PUT keys/prod//all/a 1").is("400 bad-request");
         admin.send("GET rollouts/none").is("404 not-found");
