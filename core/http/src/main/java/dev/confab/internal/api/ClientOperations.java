@@ -10,6 +10,7 @@ import dev.confab.internal.usage.ClientSummary;
 import dev.confab.internal.usage.ClientSurvey;
 import dev.confab.internal.usage.KnownClient;
 import dev.confab.internal.usage.RejectedRevision;
+import dev.confab.rollout.PendingRestarts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,7 @@ final class ClientOperations {
                 notes,
                 living,
                 client -> client.restarts().stream()
-                        .filter(key -> key.mayHelp())
+                        .filter(PendingRestarts.Key::mayHelp)
                         .map(key -> key.key() + " of " + key.namespace() + " waits for a restart of these clients: "));
         addNotes(
                 notes,

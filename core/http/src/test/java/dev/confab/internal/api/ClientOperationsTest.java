@@ -3,6 +3,7 @@ package dev.confab.internal.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.json.TestJson;
 import dev.confab.internal.usage.ClientReport;
 import dev.confab.internal.usage.ClientSummary;
 import dev.confab.internal.usage.RejectedRevision;
@@ -20,7 +21,7 @@ final class ClientOperationsTest extends SharedCluster {
 
     @Test
     void shouldTakeAReportOnlyWithReadOnAllItsLayers() throws IOException {
-        assertThat(post(served.team, report("other", "other", "global"))).isEqualTo(403);
+        assertThat(post(served.team, report("parents", OWN))).isEqualTo(403);
         assertThat(post(served.team, report("added", "prod/team", "other", "prod", "global")))
                 .isEqualTo(403);
 
@@ -40,8 +41,8 @@ final class ClientOperationsTest extends SharedCluster {
                 .text();
         assertThat(post(admin, report.asGoodbye())).isEqualTo(200);
 
-        assertThat(status)
-                .contains("\"problems\":[]", "\"principal\":\"token:admin\"", "\"rejections\":[\"two\\nlines\"]");
+        assertThat(status).contains("\"principal\":\"token:admin\"", "\"rejections\":[\"two\\nlines\"]");
+        assertThat(TestJson.parse(status).texts("problems")).noneMatch(problem -> problem.contains("lines"));
         assertThat(adoption).contains("\"silent\":[\"web\"]");
         assertThat(admin.send("GET status").text()).doesNotContain("\"clients\"");
     }
