@@ -28,7 +28,9 @@ export function Arrival({ at: { revision, ns, also } }) {
             const { applied, rejecting, pending, silent, restarts } = withClients(answer);
             const rejections = Object.entries(rejecting);
             const total = applied.length + rejections.length + pending.length + silent.length + vanished.length;
-            const clientCount = clients ? clients.applied.length + Object.keys(clients.rejecting).length + clients.pending.length + clients.silent.length : 0;
+            const clientCount = clients
+                ? clients.applied.length + Object.keys(clients.rejecting).length + clients.pending.length + clients.silent.length
+                : 0;
             const ofClients = clients ? ` and ${clients.applied.length} of ${count(clientCount, 'client')}` : '';
             const hiding = new Set(hiddenKeys.flatMap(({ nodes }) => nodes));
             const rows = [

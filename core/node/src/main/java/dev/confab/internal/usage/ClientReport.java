@@ -43,7 +43,11 @@ public record ClientReport(
         return writer.toBytes();
     }
 
-    /** @throws IllegalArgumentException if any part is malformed, or it is too large */
+    /**
+     * Reads a report, and checks both of its parts.
+     *
+     * @throws IllegalArgumentException if it is malformed or too large
+     */
     public static ClientReport decode(byte[] bytes) {
         if (bytes.length > BYTES_MAX) {
             throw new IllegalArgumentException(

@@ -20,6 +20,7 @@ import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.state.seal.Seals;
+import dev.confab.internal.usage.ClientSurvey;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
 import dev.confab.testing.TestSealKey;
@@ -188,7 +189,7 @@ final class SimulatedRollout {
         RolloutKeys previewed = RolloutKeys.ofPreview(client.machine.state(), start);
         Map<PeerId, NodeReport> reports = nodes.keySet().stream()
                 .collect(Collectors.toMap(node -> node, node -> report(node, NodeReport.PREVIEW)));
-        return new Forecaster(start, previewed, access())
+        return new Forecaster(start, previewed, access(), ClientSurvey.Result.NONE)
                 .forecast(List.copyOf(nodes.values()), withCertificates(reports), risk())
                 .lines();
     }
