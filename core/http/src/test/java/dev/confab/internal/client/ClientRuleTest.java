@@ -269,7 +269,7 @@ final class ClientRuleTest {
         }
     }
 
-    /** The followers stay in the old epoch until the client has left it, and go on serving. */
+    /** The followers go on serving the old epoch until they are resumed. */
     private void restore() {
         catchUp();
         followers.values().stream().map(SingleVoter::stall).forEach(stalls::add);
@@ -278,9 +278,9 @@ final class ClientRuleTest {
         voter.close();
         Confab.restore(cluster.voter("restored").build(), home.resolve("backup"));
         startVoter("restored");
-        sendToAll();
+        balancer.sendTo(cluster.address);
         await().until(() -> client.head().epoch().equals(voter.head().epoch()));
-        resume();
+        sendToAll();
     }
 
     private void catchUp() {
