@@ -261,19 +261,18 @@ final class ClientTest {
 
     @Test
     void shouldLeaveNoThreadIfClosedWhileAnAnswerWaitsForTheLoop() {
-        Confab client = cluster.start(cluster.client().node("closing"));
+        Confab client = cluster.start(cluster.client().node("closing").closeWithin(Duration.ofSeconds(5)));
         CompletableFuture<Void> stall = SingleVoter.stall(client);
         voter.map("prod").put("a", "1").join();
         await().until(() -> threadsOf("closing").values().stream()
                 .flatMap(Stream::of)
                 .anyMatch(frame -> frame.getMethodName().equals("onLoop")));
 
-        Thread closing = new Thread(client::close);
-        closing.start();
-        await().until(() -> Stream.of(closing.getStackTrace())
-                .anyMatch(frame -> frame.getMethodName().equals("awaitEnd")));
-        stall.complete(null);
+        client.close();
 
+        await().atMost(Duration.ofSeconds(2))
+                .until(() -> threadsOf("closing-requests").isEmpty());
+        stall.complete(null);
         assertEndsSoon(client);
     }
 
