@@ -68,6 +68,7 @@ final class Call {
     private final Request request;
     private final Query query;
     private final ApiCaller caller;
+    private final Duration queued;
     private final Optional<Duration> timeout;
     private final Optional<Masks> masks;
     private State state = State.EMPTY;
@@ -75,7 +76,8 @@ final class Call {
     private long takenBytes;
     private byte[] body = new byte[0];
 
-    Call(Scope scope, Request request, Query query, ApiCaller caller) {
+    Call(Scope scope, Request request, Query query, ApiCaller caller, long arrivedNanos) {
+        this.queued = Duration.ofNanos(scope.node.nanoTime() - arrivedNanos);
         this.scope = scope;
         this.request = request;
         this.query = query;
@@ -135,6 +137,11 @@ final class Call {
 
     ApiCaller caller() {
         return caller;
+    }
+
+    /** How long the request waited for a thread. */
+    Duration queued() {
+        return queued;
     }
 
     /** The stored state: sealed, and without candidates and overrides. */

@@ -15,12 +15,16 @@ import org.jspecify.annotations.Nullable;
 /** Serves a client: one state, cut down to those of its layers that have changed after its position. */
 final class Excerpts implements Poll {
 
+    /** A request that waited longer for a thread meets a node that cannot keep up. Well below a client's timeout. */
+    static final Duration QUEUED_MAX = Duration.ofSeconds(1);
+
     private final Call call;
     private final long arrivedNanos;
     private final Token after;
     private final List<String> layers;
     private final Excerpt excerpt;
     private final List<String> parts;
+    private boolean isLate;
 
     Excerpts(Call call) {
         if (call.masks().isPresent()) {
@@ -33,6 +37,7 @@ final class Excerpts implements Poll {
         this.layers = LayerReads.layers(call).namespaces();
         this.excerpt = new Excerpt(layers);
         this.parts = excerpt.names();
+        this.isLate = call.queued().compareTo(QUEUED_MAX) > 0;
     }
 
     @Override
@@ -49,6 +54,7 @@ final class Excerpts implements Poll {
         requireServing();
         long known = call.isOfThisEpoch(after) ? after.revision() : 0;
         if (!isLast && known > 0 && !excerpt.hasChanged(call.state(), known)) {
+            isLate = false; // the queue says nothing about the time of the next change
             return null;
         }
         Response answer = answer(excerpt.cut(call.state(), known));
@@ -71,6 +77,12 @@ final class Excerpts implements Poll {
     private Response answer(State changed) {
         String key = "excerpt " + call.position() + " " + Json.write(changed.namespaceNames());
         return call.sharedAs(key, Excerpt.CONTENT_TYPE, () -> {
+            if (isLate
+                    && changed.namespaceCount()
+                            > 0) { // or the queue grows until each answer comes after its client's timeout
+                throw new Problem(
+                        Problem.Type.UNAVAILABLE, "this node is busy with other clients; try again in a moment");
+            }
             call.reserve(StateCodec.length(changed));
             return StateCodec.encode(changed);
         });

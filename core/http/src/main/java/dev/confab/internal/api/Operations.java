@@ -59,8 +59,10 @@ final class Operations {
 
     /** Does not block, and the future fails with what {@link #failed} takes. */
     CompletableFuture<Response> answer(Request request, ApiCaller caller) {
+        long arrivedNanos = scope.node().nanoTime();
         return inFlight.run(
-                () -> CompletableFuture.completedFuture(request).thenComposeAsync(same -> route(same, caller), reads),
+                () -> CompletableFuture.completedFuture(request)
+                        .thenComposeAsync(same -> route(same, caller, arrivedNanos), reads),
                 Waits::closing);
     }
 
@@ -76,7 +78,7 @@ final class Operations {
         return problem.toResponse();
     }
 
-    private CompletableFuture<Response> route(Request request, ApiCaller caller) {
+    private CompletableFuture<Response> route(Request request, ApiCaller caller, long arrivedNanos) {
         String path = Objects.requireNonNullElse(request.target().getRawPath(), "");
         String method = request.method().equals("HEAD") ? "GET" : request.method();
         List<Route> routes = Routes.at(path);
@@ -93,7 +95,7 @@ final class Operations {
                             .toResponse()
                             .with("Allow", allowed));
         }
-        Call call = new Call(scope, request, new Query(route.get(), request.target()), caller);
+        Call call = new Call(scope, request, new Query(route.get(), request.target()), caller, arrivedNanos);
 
         return CompletableFuture.completedFuture(call)
                 .thenCompose(same -> start(route.get(), call))
