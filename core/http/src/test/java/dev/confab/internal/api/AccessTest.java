@@ -158,7 +158,6 @@ final class AccessTest extends SharedCluster {
         admin.send(
                         "POST rollouts {'namespaces':{'prod/FOREIGN':{'values':{'r':'FOREIGN'}},'prod/orders':{'values':{'r':2}}},'steps':[1],'paused':true}")
                 .is("200");
-        long revision = served.node.token().revision();
 
         for (String namespace :
                 List.of("prod/orders", "prod", "global", "prod/shared/db", "prod/shared", "prod/", "*")) {
@@ -169,7 +168,10 @@ final class AccessTest extends SharedCluster {
             }
         }
 
-        assertThat(served.node.token().revision()).isEqualTo(revision);
+        assertThat(admin.send("GET history?last=100").json().objects("commits"))
+                .map(commit -> commit.text("author"))
+                .contains("admin")
+                .noneMatch(author -> author.contains("orders"));
         assertThat(served.orders.send("GET caller").json().objects("grants")).isEmpty();
         assertThat(served.orders.send("GET caller").json().objects("exactReads"))
                 .map(read -> read.text("namespace"))

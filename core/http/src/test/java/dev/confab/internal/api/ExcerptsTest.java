@@ -5,13 +5,20 @@ import static dev.confab.internal.api.ServedCluster.ORDERS;
 import static dev.confab.testing.TestCluster.PATIENCE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.confab.Confab;
+import dev.confab.access.Right;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.gossip.wire.Chain;
 import dev.confab.http.HttpApi;
+import dev.confab.internal.frontend.TokenFile;
+import dev.confab.internal.http.Request;
 import dev.confab.internal.layers.Excerpt;
+import dev.confab.internal.node.Node;
+import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.codec.StateCodec;
@@ -26,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -195,6 +203,39 @@ final class ExcerptsTest extends SharedCluster {
                 assertThat(node.token().revision()).isZero();
             }
         }
+    }
+
+    @Test
+    void shouldMakeNoBodyForARequestThatHasQueuedTooLong() {
+        admin.send("PUT keys/prod/busy/a 1").is("200");
+        Duration tooLong = Excerpts.QUEUED_MAX.plusMillis(1);
+
+        assertThatThrownBy(() -> queuedFor(tooLong, "prod/busy").poll(true)).hasMessageContaining("busy with other");
+        assertThat(queuedFor(Duration.ZERO, "prod/busy").poll(true)).isNotNull();
+        assertThat(queuedFor(tooLong, "prod/busy?after=" + served.node.token()).poll(true))
+                .isNotNull();
+
+        Excerpts waiting = queuedFor(tooLong, "prod/busy?after=" + served.node.token());
+        assertThat(waiting.poll(false)).isNull();
+        admin.send("PUT keys/prod/busy/a 2").is("200");
+        assertThat(waiting.poll(false)).isNotNull();
+    }
+
+    private static Excerpts queuedFor(Duration time, String target) {
+        Node node = NodeAccess.CONFAB.get().node(served.node);
+        URI uri = URI.create("/v1/excerpts/" + target);
+        TokenFile all = new TokenFile("admin", Path.of("unread"), Right.READ, List.of("*"));
+        return new Excerpts(new Call(
+                new Call.Scope(
+                        served.node,
+                        node,
+                        Caffeine.newBuilder().build(),
+                        AnswerBudget.ofHeap(),
+                        Caffeine.newBuilder().build()),
+                Request.of("GET", uri, Map.of(), new byte[0]),
+                new Query(Routes.at(uri.getRawPath()).get(0), uri),
+                new FileTokenCaller(served.node, node, List.of(all), () -> true),
+                node.nanoTime() - time.toNanos()));
     }
 
     private static State state(String target) {
