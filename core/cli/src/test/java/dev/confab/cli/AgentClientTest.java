@@ -113,7 +113,7 @@ final class AgentClientTest {
         assertThat(run("--url=" + url, "--status-page=" + FreePorts.address()).err())
                 .contains("--url asks for a client", "cannot have --status-page");
         assertThat(run("--url=" + url, "--url-authority=" + file).err()).contains("--url-authority must be a PEM");
-        assertThat(run("--url=localhost").err()).contains("--url is not usable");
+        assertThat(run("--url=localhost").err()).contains("--url must be like");
     }
 
     @Test

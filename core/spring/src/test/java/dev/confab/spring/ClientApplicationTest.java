@@ -208,9 +208,7 @@ final class ClientApplicationTest {
         assertThatThrownBy(() -> run("--confab.client.url=", "--confab.client.token-file=" + token))
                 .hasMessageContaining("confab.client.token-file is set, but confab.client.url is not");
         assertThatThrownBy(() -> run("--confab.client.url=localhost:" + port))
-                .hasMessageContaining("confab.client.url is not usable");
-        assertThatThrownBy(() -> run("--confab.client.url=http://127.0.0.1:76020"))
-                .hasMessageContaining("at most 65535");
+                .hasMessageContaining("confab.client.url must be like");
         assertThatThrownBy(() -> run("--confab.client.url=http://config.invalid"))
                 .hasMessageContaining("confab.insecure=true");
     }

@@ -49,7 +49,12 @@ public final class ClientChecks {
         refuse(options.founders() > 0, Name.FOUNDERS);
         refuse(options.backups() != null, "backups");
         refuse(servesHttp, "a status page or the HTTP API");
-        if (ApiUrl.isPlain(client.url()) && !options.protection().isInsecure() && !ApiUrl.isLoopback(client.url())) {
+        requireProtected(client.url(), options.protection().isInsecure(), Name.INSECURE);
+    }
+
+    /** @param insecureOption how the user allows plain HTTP: a text or a {@link Name} */
+    public static void requireProtected(URI url, boolean isInsecure, Object insecureOption) {
+        if (ApiUrl.isPlain(url) && !isInsecure && !ApiUrl.isLoopback(url)) {
             throw OptionMessage.illegalArgument(
                     url + " is beyond this machine, so token and values need https://; or say ",
                     insecureOption,

@@ -41,7 +41,7 @@ public final class NodeLauncher {
     private final OptionSource source;
     private final Log log;
     private final ConfabOptions.Builder options = ConfabOptions.builder();
-    private final NodePlace.Known known;
+    private final String application;
     private final String node;
     private final @Nullable Duration readyWithin;
     private final boolean hasFounders;
@@ -50,19 +50,46 @@ public final class NodeLauncher {
     /** @throws IllegalArgumentException if a value is not one that the option takes; the message names the property */
     public NodeLauncher(OptionSource source, String application, Log log) {
         this.source = source;
+        this.application = application;
         this.log = log;
         this.readyWithin = source.find("ready-within", Duration.class).orElse(null);
-        OptionTable.read(source, options, true);
-        this.known = new NodePlace.Known(
+        this.client = ClientProperties.find(source);
+        this.hasFounders =
+                client.isEmpty() && source.find("founders", Integer.class).isPresent();
+        this.node = client.isPresent() ? readClient(client.get()) : readNode();
+        options.node(node);
+        setApplicationLabel();
+    }
+
+    /** Returns its name. */
+    private String readClient(ClientOptions found) {
+        ClientProperties.read(source, found, options);
+        return source.text("node").orElseGet(() -> NodePlace.nameOf(application));
+    }
+
+    /** Returns its name. */
+    private String readNode() {
+        ClientProperties.refuseTokenWithoutCluster(source);
+        try {
+            OptionTable.read(source, options, true);
+        } catch (IllegalArgumentException e) {
+            throw lacksCertificate()
+                    ? new IllegalArgumentException(e.getMessage() + ". " + ClientProperties.advice(source), e)
+                    : e;
+        }
+        NodePlace place = hasFounders ? NodePlace.ofPod(known()) : NodePlace.of(known());
+        place.listen().ifPresent(options::listen);
+        return place.name();
+    }
+
+    private NodePlace.Known known() {
+        return new NodePlace.Known(
                 application,
                 source.text("node").orElse(null),
                 source.text("listen").orElse(null),
                 source.text("advertise").orElse(null),
                 source.text("discovery").orElse(null),
                 source.findList("seeds").orElse(List.of()));
-        NodePlace place = hasFounders ? NodePlace.ofPod(known) : NodePlace.of(known);
-        place.listen().ifPresent(options::listen);
-        return place.name();
     }
 
     /** As on a developer's machine, with the file that the application has in its cluster. */
@@ -97,7 +124,7 @@ public final class NodeLauncher {
         try {
             return (Confab) NodeAccess.CONFAB.get().startForBeans(options());
         } catch (PortInUseException e) {
-            throw hasFounders ? e : NodePlace.explained(known, e);
+            throw hasFounders ? e : NodePlace.explained(known(), e);
         }
     }
 
@@ -180,7 +207,7 @@ public final class NodeLauncher {
     }
 
     /** Last, so that it takes no room from the labels that are given. */
-    private void setApplicationLabel(String application) {
+    private void setApplicationLabel() {
         if (application.isBlank()
                 || source.map("labels", String.class, String.class).containsKey("application")) {
             return;

@@ -2,6 +2,7 @@ package dev.confab.internal.options;
 
 import dev.confab.ClientOptions;
 import dev.confab.ConfabOptions;
+import dev.confab.internal.client.ApiUrl;
 import dev.confab.internal.client.Authority;
 import dev.confab.internal.client.ClientChecks;
 import java.net.URI;
@@ -47,7 +48,7 @@ public final class ClientProperties {
             return Optional.empty();
         }
         refuseMember(source, URL);
-        URI checked = source.made(URL, () -> ClientChecks.url(url.get()));
+        URI checked = ApiUrl.parse(source.spelling(URL), url.get());
         boolean isInsecure = source.made("insecure", () -> source.find("insecure", Boolean.class))
                 .orElse(false);
         ClientChecks.requireProtected(checked, isInsecure, source.spelling("insecure") + "=true");
@@ -62,7 +63,8 @@ public final class ClientProperties {
 
     /** Returns a client of the URL in that option, still without a token. */
     public static ClientOptions of(OptionSource source, String urlOption, LayerOptions layers) {
-        URI url = source.made(urlOption, () -> ClientChecks.url(source.require(urlOption)));
+        URI url =
+                ApiUrl.parse(source.spelling(urlOption), source.text(urlOption).orElse(""));
         ClientOptions usual =
                 source.made("namespace", () -> ClientOptions.of(url.toString(), String.join("/", layers.path())));
         return layers.layers().isEmpty() ? usual : usual.layers(layers.layers());

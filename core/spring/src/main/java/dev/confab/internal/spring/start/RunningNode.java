@@ -115,20 +115,15 @@ public final class RunningNode {
                         "{} has no effect: there is no such option, or it needs another that is not set", name));
         SharedNodes.Identity identity = new SharedNodes.Identity(launcher.target(), launcher.node());
         Confab confab = SharedNodes.acquire(identity, launcher.hasFounders(), launcher::start);
-        return hold(
-                mode,
-                confab,
-                layers,
-                environment,
-                () -> launcher.awaitReady(confab),
-                () -> SharedNodes.release(identity));
+        Lease lease = new Lease(confab, () -> launcher.awaitReady(confab), () -> SharedNodes.release(identity));
+        return hold(mode, lease, layers, environment);
     }
 
     private static RunningNode hold(NodeMode mode, Lease lease, LayerOptions options, Environment environment) {
         ApplicationBeans beans = null;
         try {
-            LayeredMap layers = options.open(confab);
-            beans = new ApplicationBeans(NodeAccess.CONFAB.get().instance(confab), layers.namespaces());
+            LayeredMap layers = options.open(lease.confab());
+            beans = new ApplicationBeans(NodeAccess.CONFAB.get().instance(lease.confab()), layers.namespaces());
             boolean isExact = Binder.get(environment)
                     .bind(ValueSyntax.EXACT_VALUES, Boolean.class)
                     .orElse(false);
