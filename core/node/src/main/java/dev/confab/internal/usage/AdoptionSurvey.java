@@ -107,13 +107,17 @@ public final class AdoptionSurvey {
                     .writeVarLong(epoch)
                     .writeVarLong(revision)
                     .toBytes();
+            // A load balancer may have sent the missing report to a node that had none when it answered.
+            boolean asksAll = ofClients.expectsReports() && pause.equals(PAUSE_MAX);
             List<MemberView> nodes = context.gossip().applications().stream()
-                    .filter(node -> awaited.contains(node.member().id()))
+                    .filter(node -> asksAll || awaited.contains(node.member().id()))
                     .toList();
             Set<PeerId> answered = new HashSet<>();
             survey.ask(nodes, SUBJECT, question, (node, answer) -> {
-                        answered.add(node);
-                        onAnswer(node, answer);
+                        if (awaited.contains(node)) {
+                            answered.add(node);
+                            onAnswer(node, answer);
+                        }
                     })
                     .thenCompose(outdated -> {
                         pending.retainAll(answered);
@@ -134,9 +138,9 @@ public final class AdoptionSurvey {
                     });
         }
 
-        /** Completes with whether they are settled. */
+        /** Completes with whether the wait for the clients can end. */
         private CompletableFuture<Boolean> askClients(boolean isFirst) {
-            if (isFirst) { // the time may end before the answers come
+            if (isFirst) { // for a timeout before the answers come
                 ofClients = new ClientAdoption(context.replica(), revision, clients.unanswered());
             }
             return clients.ask(ClientSurvey.ALL, ClientSurvey.Detail.SUMMARY).thenApply(found -> {

@@ -20,8 +20,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Sorts the clients whose layers a revision touches by what they have made of it. One that says that it is working on the revision is
- * pending. One that has not said so is silent: it may be asleep, so it is awaited only for a moment and never counts against the share.
+ * Which of the clients whose layers a revision touches have applied it. A client that reports that it works on the revision is pending.
+ * One that has not reported it is silent: it may be asleep, so it is awaited only for {@link #GRACE} and never counts against the share.
  */
 final class ClientAdoption {
 
@@ -69,10 +69,11 @@ final class ClientAdoption {
     }
 
     private void add(KnownClient client) {
-        if (includes(client.finished())) {
+        if (includes(client.finished()) && !isOfLostHistory(client)) {
             rejection(client)
                     .ifPresentOrElse(
-                            one -> rejecting.put(client.name(), one.reason()), () -> applied.add(client.name()));
+                            one -> rejecting.put(client.name(), one.reason()),
+                            () -> (mayHaveOmitted(client) ? silent : applied).add(client.name()));
         } else if (includes(client.received()) && client.age().compareTo(GRACE) <= 0) {
             pending.add(client.name());
         } else {
@@ -84,7 +85,20 @@ final class ClientAdoption {
     private boolean includes(Token reached) {
         return reached.cluster() == position.cluster()
                 && reached.epochCounter() == position.epochCounter()
+                && reached.epochMark() == position.epochMark()
                 && reached.revision() >= revision;
+    }
+
+    /** A client stays ahead of a cluster that runs on an older copy of its disks. Its revisions are then other commits. */
+    private boolean isOfLostHistory(KnownClient client) {
+        return client.finished().revision() > state.revision() && client.age().compareTo(GRACE) > 0;
+    }
+
+    /** A report has only the newest rejections, so a full list says nothing of older revisions. */
+    private boolean mayHaveOmitted(KnownClient client) {
+        List<RejectedRevision> rejected = client.summary().rejected();
+        return rejected.size() == RejectedRevision.COUNT_MAX
+                && rejected.stream().allMatch(one -> one.revision() > revision);
     }
 
     /** Quick commits merge, so a client that rejects a later value of a key may never have had this one. */
@@ -99,7 +113,12 @@ final class ClientAdoption {
                 .anyMatch(layer -> changedKeys.getOrDefault(layer, Set.of()).contains(KeyGroups.uniform(key)));
     }
 
-    /** Whether waiting longer is of no use, after that time. */
+    /** Whether a client that still reports has not reported the revision. */
+    boolean expectsReports() {
+        return expected > 0;
+    }
+
+    /** Whether the wait can end, if it has lasted that long. */
     boolean isSettled(double share, Duration waited) {
         int open = pending.size() + (waited.compareTo(GRACE) < 0 ? expected : 0);
         return open == 0 || isReached(share, open);
