@@ -16,13 +16,12 @@ import java.util.Set;
 /** The part of a {@link ClientReport} with a node's answers to {@link UsageSurvey} and {@link HidingSurvey}, for all layers. Immutable. */
 public final class ClientKeys {
 
-    static final int LAYERS_MAX = LayerList.NAMES_MAX;
     static final ClientKeys NONE = new ClientKeys(List.of(), new Finding(List.of(), List.of(), Set.of()));
 
     private final List<KeyReads> byLayer;
     private final Finding hiding;
 
-    private ClientKeys(List<KeyReads> byLayer, Finding hiding) {
+    ClientKeys(List<KeyReads> byLayer, Finding hiding) {
         this.byLayer = byLayer;
         this.hiding = hiding;
     }
@@ -65,7 +64,7 @@ public final class ClientKeys {
         WireReader reader = WireReader.of(bytes.array());
         int max = bytes.capacity();
         return new ClientKeys(
-                reader.readList(LAYERS_MAX, () -> KeyReads.decode(reader.readBytes(max))),
+                reader.readList(LayerList.NAMES_MAX, () -> KeyReads.decode(reader.readBytes(max))),
                 HidingSurvey.decode(reader.readBytes(max)));
     }
 }

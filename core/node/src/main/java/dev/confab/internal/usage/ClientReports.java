@@ -3,6 +3,8 @@ package dev.confab.internal.usage;
 import dev.confab.replica.BoundExceededException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -11,10 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 
-/** The last report of each client that has reached this node, in bounded memory. Old ones go at the next call. Thread-safe. */
+/** The last report of each client that has reached this node, in bounded memory. Each call drops the expired ones. Thread-safe. */
 public final class ClientReports {
 
-    /** A client reports after each poll, so it has missed two. */
+    /** The time of two polls, after each of which a client reports. */
     public static final Duration SILENT_AFTER = Duration.ofSeconds(20);
 
     static final Duration KEPT_MAX = Duration.ofMinutes(5);
@@ -54,7 +56,8 @@ public final class ClientReports {
     }
 
     /**
-     * Keeps that report, unless a later one of the client is here. Silent clients make room for it.
+     * Keeps that report, unless a later one of the client is here. To make room, it drops those of silent clients, and
+     * then those of principals that use more memory.
      *
      * @throws BoundExceededException if there is no room; the client's previous report is gone then
      */
@@ -71,7 +74,8 @@ public final class ClientReports {
             release(known);
             entries.remove(key);
         }
-        makeRoom(account);
+        dropSilent(account);
+        dropOfLarger(account);
         long own = account.bytes;
         long all = bytes;
         if (own > PRINCIPAL_BYTES_MAX || all > BYTES_MAX) {
@@ -110,7 +114,7 @@ public final class ClientReports {
         }
     }
 
-    private void makeRoom(Account account) {
+    private void dropSilent(Account account) {
         Iterator<Entry> oldest = entries.values().iterator();
         while ((account.bytes > PRINCIPAL_BYTES_MAX || bytes > BYTES_MAX) && oldest.hasNext()) {
             Entry entry = oldest.next();
@@ -123,6 +127,21 @@ public final class ClientReports {
         }
     }
 
+    /** So that a few principals cannot keep all others out of a full node. */
+    private void dropOfLarger(Account account) {
+        while (bytes > BYTES_MAX) {
+            Account largest = Collections.max(accounts.values(), Comparator.comparingLong(one -> one.bytes));
+            if (largest.bytes <= account.bytes) {
+                return;
+            }
+            Key oldest = entries.keySet().stream()
+                    .filter(key -> key.principal().equals(largest.principal))
+                    .findFirst()
+                    .orElseThrow();
+            release(Objects.requireNonNull(entries.remove(oldest)));
+        }
+    }
+
     private void release(Entry entry) {
         entry.account.remove(entry.report);
         if (entry.account.bytes == 0) {
@@ -130,11 +149,16 @@ public final class ClientReports {
         }
     }
 
+    /** The summary counts for each report, since the status repeats it for each client. */
+    private static int ownBytes(ClientReport report) {
+        return REPORT_BYTES + report.summary().capacity();
+    }
+
     private Duration age(Entry entry) {
         return Duration.ofNanos(nanoTime.getAsLong() - entry.sinceNanos);
     }
 
-    /** The memory of one principal. Equal parts of its reports are kept, and counted, once. */
+    /** The memory of one principal. Equal parts of its reports are kept once. */
     private final class Account {
 
         private final String principal;
@@ -146,12 +170,12 @@ public final class ClientReports {
         }
 
         ClientReport add(ClientReport report) {
-            charge(REPORT_BYTES);
+            charge(ownBytes(report));
             return report.withParts(use(report.summary(), 1), use(report.keys(), 1));
         }
 
         void remove(ClientReport report) {
-            charge(-REPORT_BYTES);
+            charge(-ownBytes(report));
             use(report.summary(), -1);
             use(report.keys(), -1);
         }

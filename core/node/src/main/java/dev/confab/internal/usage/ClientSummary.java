@@ -3,6 +3,7 @@ package dev.confab.internal.usage;
 import dev.confab.internal.gossip.membership.NodeMetadata;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.local.ReadPath;
 import java.nio.ByteBuffer;
@@ -47,7 +48,7 @@ public record ClientSummary(
         WireReader reader = WireReader.of(bytes.array());
         int max = RejectedRevision.TEXT_BYTES_MAX;
         String application = reader.readString(NodeMetadata.BYTES_MAX);
-        List<String> layers = reader.readList(ClientKeys.LAYERS_MAX, () -> reader.readString(max));
+        List<String> layers = reader.readList(LayerList.NAMES_MAX, () -> reader.readString(max));
         List<RejectedRevision> rejected =
                 reader.readList(RejectedRevision.COUNT_MAX, () -> RejectedRevision.read(reader));
         List<PendingRestart> restarts = reader.readList(

@@ -28,7 +28,7 @@ public record KnownClient(
         ClientSummary summary,
         ClientKeys keys) {
 
-    /** Follows the name of a client in a list of nodes. No node's name has a blank. */
+    /** Follows the name of a client in a list of nodes. A node's name cannot contain a space. */
     public static final String SUFFIX = " (client)";
 
     /** Whether it sleeps, is cut off, or has ended without a goodbye. */
@@ -79,9 +79,12 @@ public record KnownClient(
         return inLayers(keys.overSealed(), isAsked);
     }
 
+    /** Takes each key once, or a report could make an answer of any size from one stored key. */
     private List<HiddenKey> inLayers(Collection<HiddenKey> reported, Predicate<HiddenKey> isAsked) {
+        Set<List<String>> seen = new HashSet<>();
         return reported.stream()
                 .filter(one -> layers().contains(one.namespace()) && isAsked.test(one))
+                .filter(one -> seen.add(List.of(one.namespace(), one.key())))
                 .toList();
     }
 }

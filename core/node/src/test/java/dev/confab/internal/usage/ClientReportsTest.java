@@ -6,10 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
+import dev.confab.internal.replica.Hider;
+import dev.confab.internal.usage.HidingSurvey.Finding;
+import dev.confab.internal.usage.HidingSurvey.HiddenKey;
 import dev.confab.model.Token;
 import dev.confab.replica.BoundExceededException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -81,7 +86,7 @@ final class ClientReportsTest {
         first.put("ann", report("web", 0, 2));
         first.put("bob", report("mail", 0, 1));
 
-        assertThat(held).isBetween(5_000, 5_300);
+        assertThat(held).isBetween(5_000, 5_100);
         assertThat(first.all()).hasSize(held + 1);
     }
 
@@ -95,6 +100,45 @@ final class ClientReportsTest {
         pass(ClientReports.SILENT_AFTER.plusSeconds(1));
 
         assertThatThrownBy(() -> fill("f")).hasMessageContaining("own token");
+    }
+
+    @Test
+    void shouldMakeRoomOnAFullNodeAtTheCostOfTheLargestPrincipal() {
+        for (String principal : List.of("a", "b", "c", "d", "e")) {
+            assertThatThrownBy(() -> fill(principal)).isInstanceOf(BoundExceededException.class);
+        }
+
+        LongStream.range(0, 10).forEach(id -> first.put("ann", report("mail", id, 1)));
+
+        assertThat(first.all())
+                .filteredOn(held -> held.principal().equals("ann"))
+                .hasSize(10);
+    }
+
+    @Test
+    void shouldCountALargeSummaryForEachClientThatSendsIt() {
+        ClientReport like = report("web", 0, 1);
+        List<RejectedRevision> rejected =
+                Collections.nCopies(RejectedRevision.COUNT_MAX, new RejectedRevision(1, "a", "x".repeat(400)));
+        ByteBuffer summary = new ClientSummary("", List.of("prod", "global"), rejected, List.of()).encode();
+
+        assertThatThrownBy(() -> fill("ann", like.withParts(summary, like.keys())))
+                .isInstanceOf(BoundExceededException.class);
+
+        assertThat(first.all().size() * summary.capacity()).isLessThan(ClientReports.PRINCIPAL_BYTES_MAX);
+    }
+
+    @Test
+    void shouldTakeEachHiddenKeyOnce() {
+        List<HiddenKey> hidden = Stream.of("A", "B")
+                .map(name -> new HiddenKey("prod", "size", new Hider(Hider.Kind.PROPERTY_SOURCE, name)))
+                .toList();
+        ByteBuffer keys = new ClientKeys(List.of(), new Finding(hidden, List.of(), Set.of())).encode();
+        ClientReport like = report("web", 7, 1);
+
+        first.put("ann", like.withParts(like.summary(), keys));
+
+        assertThat(clients().get(0).hidden(key -> true)).containsExactly(hidden.get(0));
     }
 
     @Test
@@ -119,7 +163,10 @@ final class ClientReportsTest {
     }
 
     private void fill(String principal) {
-        ClientReport like = report("web", 0, 1);
+        fill(principal, report("web", 0, 1));
+    }
+
+    private void fill(String principal, ClientReport like) {
         LongStream.range(0, 10_000)
                 .forEach(id -> first.put(
                         principal,
