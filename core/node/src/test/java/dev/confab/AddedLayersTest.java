@@ -103,7 +103,8 @@ final class AddedLayersTest {
                 .node(confab)
                 .surveys()
                 .hiddenKeys(
-                        Map.of("prod/orders", List.of("db.adminPassword", "pool", "token"), "prod", List.of("token")))
+                        Map.of("prod/orders", List.of("db.adminPassword", "pool", "token"), "prod", List.of("token")),
+                        client -> true)
                 .join()
                 .findings()
                 .get(0);

@@ -41,7 +41,7 @@ final class HiddenKeysSizeTest {
                         .get()
                         .node(confab)
                         .surveys()
-                        .hiddenKeys(Map.of("shop", keys))
+                        .hiddenKeys(Map.of("shop", keys), client -> true)
                         .join()
                         .findings();
             }

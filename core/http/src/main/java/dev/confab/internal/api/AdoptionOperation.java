@@ -5,6 +5,7 @@ import dev.confab.history.HistoryRange;
 import dev.confab.internal.api.message.NodeMessages.AdoptionView;
 import dev.confab.internal.api.message.NodeMessages.ClientAdoptionView;
 import dev.confab.internal.api.message.NodeMessages.HiddenKeysView;
+import dev.confab.internal.usage.KnownClient;
 import dev.confab.internal.watch.AdoptionOfClients;
 import dev.confab.rollout.Adoption;
 import dev.confab.rollout.PendingRestarts;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Asks all nodes whether they have applied some revisions. */
@@ -49,7 +52,7 @@ final class AdoptionOperation {
                 Optional.of(hidden.hiddenKeys()),
                 hidden.hiddenKeysUnknown(),
                 hidden.overSealed(),
-                names(clients).findAny().map(any -> view(call, clients)));
+                view(call, clients));
     }
 
     /** Combines the answers about several revisions; for each name the worst one counts. */
@@ -88,11 +91,31 @@ final class AdoptionOperation {
                 .flatMap(Collection::stream);
     }
 
-    private static ClientAdoptionView view(Call call, Adoption clients) {
+    /** Empty if there is no client that the caller may see. */
+    private static Optional<ClientAdoptionView> view(Call call, Adoption clients) {
+        if (names(clients).findAny().isEmpty()) {
+            return Optional.empty();
+        }
+        List<KnownClient> known = call.node().surveys().clients().join().clients();
+        List<KnownClient> visible = known.stream().filter(call::maySee).toList();
+        // A client that has gone since the wait stays in the answer, or its rejection would be lost.
+        Set<String> unseen = known.stream().map(KnownClient::name).collect(Collectors.toCollection(HashSet::new));
+        visible.forEach(client -> unseen.remove(client.name()));
+        NavigableMap<String, String> rejecting = new TreeMap<>(clients.rejecting());
+        rejecting.keySet().removeAll(unseen);
         Stream<PendingRestarts.Key> restarts =
-                call.node().surveys().clients().join().living().stream().flatMap(client -> client.restarts().stream());
-        return new ClientAdoptionView(
-                clients.applied(), clients.rejecting(), clients.pending(), clients.silent(), readable(call, restarts));
+                visible.stream().filter(client -> !client.isSilent()).flatMap(client -> client.restarts().stream());
+        return Optional.of(new ClientAdoptionView(
+                        without(unseen, clients.applied()),
+                        rejecting,
+                        without(unseen, clients.pending()),
+                        without(unseen, clients.silent()),
+                        readable(call, restarts)))
+                .filter(view -> view.count() > 0);
+    }
+
+    private static List<String> without(Set<String> unseen, List<String> names) {
+        return names.stream().filter(name -> !unseen.contains(name)).toList();
     }
 
     private static List<PendingRestarts.Key> readable(Call call, Stream<PendingRestarts.Key> restarts) {

@@ -25,6 +25,7 @@ import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tokens;
+import dev.confab.internal.usage.KnownClient;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.Token;
 import dev.confab.rollout.RolloutStatus;
@@ -224,6 +225,14 @@ final class Call {
     /** Whether it may learn which applications read that layer. Those of a shared one are other tenants too. */
     boolean maySeeReadersOf(String layer) {
         return layer.equals(LayeredMap.GLOBAL) ? mayRead(Grant.EVERYTHING) : mayReadBelow(layer);
+    }
+
+    /** Whether it may learn of that client: it may read the client's own namespace, or its writes can reach the client. */
+    boolean maySee(KnownClient client) {
+        return mayRead(client.layers().get(0))
+                || client.layers().stream()
+                        .anyMatch(layer ->
+                                caller.denial(state, Right.WRITE, layer).isEmpty());
     }
 
     /** An exact read counts for a rollout only if the caller may read all its namespaces. */

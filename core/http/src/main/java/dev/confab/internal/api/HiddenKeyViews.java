@@ -66,7 +66,8 @@ final class HiddenKeyViews {
 
     /** For keys by their namespaces, which the caller may read. */
     static HiddenKeysView of(Call call, Map<String, ? extends Collection<String>> keys) {
-        HidingSurvey.Result result = call.node().surveys().hiddenKeys(keys).join();
+        HidingSurvey.Result result =
+                call.node().surveys().hiddenKeys(keys, call::maySee).join();
         return new HiddenKeysView(
                 views(nodesByKey(call, result.findings(), Finding::keys)),
                 result.outdated(),

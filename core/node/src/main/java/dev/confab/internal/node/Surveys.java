@@ -10,6 +10,7 @@ import dev.confab.internal.usage.AdoptionSurvey;
 import dev.confab.internal.usage.ClientReports;
 import dev.confab.internal.usage.ClientSurvey;
 import dev.confab.internal.usage.HidingSurvey;
+import dev.confab.internal.usage.KnownClient;
 import dev.confab.internal.usage.LayerSurvey;
 import dev.confab.internal.usage.RestartSurvey;
 import dev.confab.internal.usage.UsageSurvey;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The questions that an application can put to all nodes, and its waits for rollouts. Thread-safe. */
@@ -92,18 +94,19 @@ public final class Surveys {
         return onLoop(() -> clients.ask(ClientSurvey.ALL, ClientSurvey.Detail.SUMMARY));
     }
 
-    /** Those that clients have sent to this node. */
+    /** The reports that clients have sent to this node. */
     public ClientReports clientReports() {
         return clients.reports();
     }
 
-    /** Takes keys by their namespaces. */
-    public CompletableFuture<HidingSurvey.Result> hiddenKeys(Map<String, ? extends Collection<String>> keys) {
+    /** Takes keys by their namespaces, and a test that selects the clients. */
+    public CompletableFuture<HidingSurvey.Result> hiddenKeys(
+            Map<String, ? extends Collection<String>> keys, Predicate<KnownClient> isWanted) {
         if (keys.isEmpty()) {
             return CompletableFuture.completedFuture(new HidingSurvey.Result(List.of(), List.of()));
         }
         List<HidingSurvey.Keys> asked = HidingSurvey.examined(keys);
-        return onLoop(() -> hiding.ask(asked));
+        return onLoop(() -> hiding.ask(asked, isWanted));
     }
 
     public CompletableFuture<SealingSurvey.Result> sealing(String prefix, String keyId) {

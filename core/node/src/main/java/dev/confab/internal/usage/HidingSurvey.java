@@ -69,7 +69,7 @@ public final class HidingSurvey {
         }
     }
 
-    /** Returns as many of those keys, by namespace, as one question has. On any thread. */
+    /** Returns as many of those keys, by namespace, as fit into one question. On any thread. */
     public static List<Keys> examined(Map<String, ? extends Collection<String>> keysByNamespace) {
         List<Keys> asked = new ArrayList<>();
         int charsLeft = QUESTION_CHARS_MAX;
@@ -96,8 +96,8 @@ public final class HidingSurvey {
                 .toBytes();
     }
 
-    /** Leaves out the nodes that do not answer. */
-    public CompletableFuture<Result> ask(List<Keys> asked) {
+    /** Leaves out the nodes that do not answer, and the clients that are not wanted. */
+    public CompletableFuture<Result> ask(List<Keys> asked, Predicate<KnownClient> isWanted) {
         Map<ByteBuffer, Finding> byAnswer = new HashMap<>();
         return survey.ask(
                         context.gossip().applications(),
@@ -106,17 +106,18 @@ public final class HidingSurvey {
                         (node, answer) -> byAnswer.computeIfAbsent(ByteBuffer.wrap(answer), first -> decode(answer))
                                 .nodes()
                                 .add(node.name()))
-                .thenCompose(outdated -> askClients(asked)
+                .thenCompose(outdated -> askClients(asked, isWanted)
                         .thenApply(ofClients -> new Result(
                                 Stream.concat(byAnswer.values().stream(), ofClients.stream())
                                         .toList(),
                                 outdated.stream().map(PeerId::name).sorted().toList())));
     }
 
-    private CompletableFuture<Collection<Finding>> askClients(List<Keys> asked) {
+    private CompletableFuture<Collection<Finding>> askClients(List<Keys> asked, Predicate<KnownClient> isWanted) {
         return clients.ask(asked.stream().map(Keys::namespace).toList(), ClientSurvey.Detail.WITH_KEYS)
                 .thenApplyAsync(
-                        found -> findings(found.living(), asked),
+                        found -> findings(
+                                found.living().stream().filter(isWanted).toList(), asked),
                         context.threads().checks());
     }
 
