@@ -119,6 +119,12 @@ final class ApiOptionsTest {
                 .containsExactly(new TokenFile("ci", FILE, Right.READ, List.of("layers", "prod")));
     }
 
+    @Test
+    void shouldTakeTheNameOfARightAsALayer() {
+        assertThat(tokens("admin=token,LAYERS,admin,schema,shared"))
+                .containsExactly(TokenFile.ofLayers("admin", FILE, "admin", List.of("schema", "shared")));
+    }
+
     private static List<TokenFile> tokens(String text) {
         return options(Map.of("http-api.listen", "127.0.0.1:7602", "http-api.tokens", text))
                 .tokens();

@@ -19,9 +19,7 @@ public final class ApiProperties {
     private static final Pattern NEXT_TOKEN = Pattern.compile("\\s*,\\s*(?=[\\w.@-]+=)");
 
     private static final Pattern TOKEN =
-            Pattern.compile("(?i)([^=,]+)=(.+?)\\s*,\\s*(READ|WRITE|SCHEMA|ADMIN)\\s*,\\s*(.+)");
-
-    private static final Pattern LAYERS_TOKEN = Pattern.compile("(?i)([^=,]+)=(.+?)\\s*,\\s*LAYERS\\s*,\\s*(.+)");
+            Pattern.compile("(?i)([^=,]+)=(.+?)\\s*,\\s*(READ|WRITE|SCHEMA|ADMIN|LAYERS)\\s*,\\s*(.+)");
 
     private ApiProperties() {}
 
@@ -85,22 +83,16 @@ public final class ApiProperties {
     /** The error does not quote the text, which may be the token itself. */
     private static HttpApi withToken(HttpApi api, String text) {
         Matcher parts = TOKEN.matcher(text);
-        if (parts.matches()) {
-            Right right = Right.valueOf(parts.group(3).toUpperCase(Locale.ROOT));
-            return api.token(parts.group(1), Path.of(parts.group(2)), right, names(parts.group(4)));
+        if (!parts.matches()) {
+            throw new IllegalArgumentException(
+                    "a token of the HTTP API must be written as NAME=FILE,RIGHT,PREFIX, such as ci=/run/secrets/ci,WRITE,prod/acme; the prefix * is everything."
+                            + " For one application, write NAME=FILE,LAYERS,NAMESPACE");
         }
-        Matcher layers = LAYERS_TOKEN.matcher(text);
-        if (layers.matches()) {
-            String[] names = names(layers.group(3));
-            return api.layersToken(
-                    layers.group(1), Path.of(layers.group(2)), names[0], Arrays.copyOfRange(names, 1, names.length));
-        }
-        throw new IllegalArgumentException(
-                "a token of the HTTP API must be written as NAME=FILE,RIGHT,PREFIX, such as ci=/run/secrets/ci,WRITE,prod/acme; the prefix * is everything."
-                        + " For one application, write NAME=FILE,LAYERS,NAMESPACE");
-    }
-
-    private static String[] names(String list) {
-        return list.split("\\s*,\\s*", -1);
+        Path file = Path.of(parts.group(2));
+        String right = parts.group(3).toUpperCase(Locale.ROOT);
+        String[] names = parts.group(4).split("\\s*,\\s*", -1);
+        return right.equals("LAYERS")
+                ? api.layersToken(parts.group(1), file, names[0], Arrays.copyOfRange(names, 1, names.length))
+                : api.token(parts.group(1), file, Right.valueOf(right), names);
     }
 }
