@@ -586,7 +586,7 @@ public final class ConfabOptions {
         private ConfabOptions build(Addresses addresses) {
             PeerId name =
                     Objects.requireNonNullElseGet(node, () -> founders > 0 ? PodDefaults.name() : PeerId.of("node"));
-            NodeOptions options = nodeOptions(name, addresses, history);
+            NodeOptions options = nodeOptions(name, addresses, history, keyring);
             OptionChecks.check(options, isSingle);
             if (httpApi != null) {
                 httpApi.check(!tokenIssuers.isEmpty());
@@ -597,12 +597,14 @@ public final class ConfabOptions {
         private ConfabOptions buildClient(ClientSettings settings) {
             PeerId name = Objects.requireNonNullElseGet(
                     node, () -> PodDefaults.name(LocalAddresses.hostName().orElse("client")));
-            NodeOptions options = nodeOptions(name, new Addresses(null, null), history.off());
+            // A client gets no seals beyond its layers, so a key for another prefix would look misplaced.
+            Keyring keys = keyring.onlyFor(settings.layers());
+            NodeOptions options = nodeOptions(name, new Addresses(null, null), history.off(), keys);
             ClientChecks.check(options, settings, statusPage != null || httpApi != null);
             return new ConfabOptions(options, settings, this);
         }
 
-        private NodeOptions nodeOptions(PeerId name, Addresses addresses, HistoryOptions kept) {
+        private NodeOptions nodeOptions(PeerId name, Addresses addresses, HistoryOptions kept, Keyring keys) {
             boolean isPod = founders > 0;
             return new NodeOptions(
                     cluster,
@@ -625,7 +627,7 @@ public final class ConfabOptions {
                     kept,
                     isHistoryOnDemand,
                     tokenIssuers,
-                    keyring,
+                    keys,
                     founders,
                     backups,
                     Objects.requireNonNullElse(closeWithin, isPod ? PodDefaults.CLOSE_WITHIN : CLOSE_WITHIN_MIN),

@@ -20,7 +20,7 @@ public record Rejection(
     @Override
     public String toString() {
         String written = revision == 0 ? "" : "@" + version;
-        String by = revision == 0 ? "" : " by " + author.orElse("somebody not remembered");
+        String by = revision == 0 ? "" : author.map(name -> " by " + name).orElse("");
         String layers =
                 setting.endsWith(" " + key) ? setting.substring(0, setting.length() - key.length() - 1) : setting;
         return key + written + " of " + layers + by + " is not taken: " + reason;

@@ -76,7 +76,7 @@ final class ClientTest {
         voter.map("prod/orders").put("size", "many").join();
         client.awaitListeners(PATIENCE);
         assertThat(size.get()).isEqualTo(2);
-        assertThat(client.status().rejectedValues()).hasSize(1);
+        assertThat(client.status().rejectedValues()).singleElement().asString().contains("over global is not taken");
         assertThat(metric(client, "confab_rejected_values")).isEqualTo("1");
     }
 
@@ -159,6 +159,19 @@ final class ClientTest {
         assertThat(Files.readString(ClientStartTest.copyIn(home.resolve("orders")), ISO_8859_1))
                 .contains("password")
                 .doesNotContain("hunter2");
+    }
+
+    @Test
+    void shouldIgnoreAKeyForAPrefixOutsideItsLayers() {
+        voter.sealing("staging").to(key.publicKey()).join();
+        voter.sealing("prod").to(key.publicKey()).join();
+        voter.map("prod").put("password", "hunter2").join();
+
+        Confab client =
+                cluster.start(cluster.client().unseal("staging", key.key()).unseal("prod", key.key()));
+
+        assertThat(client.map("prod").get("password")).contains("hunter2");
+        assertThat(problem(client)).isEmpty();
     }
 
     @Test

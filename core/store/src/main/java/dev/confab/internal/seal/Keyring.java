@@ -35,6 +35,17 @@ public final class Keyring {
                         .toList());
     }
 
+    /** Returns the keys whose prefix covers one of those namespaces. */
+    public Keyring onlyFor(List<String> namespaces) {
+        Keyring kept = EMPTY;
+        for (Entry entry : entries) {
+            if (namespaces.stream().anyMatch(namespace -> Prefixes.covers(entry.prefix(), namespace))) {
+                kept = kept.with(entry.prefix(), entry.key());
+            }
+        }
+        return kept;
+    }
+
     /** Returns one that decrypts nothing, but still {@linkplain #covers covers} these prefixes, so that no plaintext is sent there. */
     public Keyring locked() {
         return new Keyring(List.of(), prefixes);
