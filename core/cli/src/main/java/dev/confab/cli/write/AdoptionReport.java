@@ -182,7 +182,7 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                 + Passwords.masked(reason)));
     }
 
-    /** There may be thousands. */
+    /** Names only the first few, since there may be thousands. */
     private static void addClients(List<String> lines, String words, Collection<String> clients) {
         if (!clients.isEmpty()) {
             lines.add(words + NameList.of(clients));

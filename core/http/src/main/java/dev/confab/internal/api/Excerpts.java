@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Serves a client: one state, cut down to those of its layers that have changed after its position. */
 final class Excerpts implements Poll {
 
-    /** A request that waited longer for a thread meets a node that cannot keep up. Well below a client's timeout. */
+    /** If a request waits longer for a thread, the node is overloaded. Well below a client's timeout. */
     static final Duration QUEUED_MAX = Duration.ofSeconds(1);
 
     private final Call call;
@@ -77,9 +77,8 @@ final class Excerpts implements Poll {
     private Response answer(State changed) {
         String key = "excerpt " + call.position() + " " + Json.write(changed.namespaceNames());
         return call.sharedAs(key, Excerpt.CONTENT_TYPE, () -> {
-            if (isLate
-                    && changed.namespaceCount()
-                            > 0) { // or the queue grows until each answer comes after its client's timeout
+            // Without this refusal, the queue grows until each answer comes after its client's timeout.
+            if (isLate && changed.namespaceCount() > 0) {
                 throw new Problem(
                         Problem.Type.UNAVAILABLE, "this node is busy with other clients; try again in a moment");
             }

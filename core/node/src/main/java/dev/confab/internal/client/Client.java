@@ -70,7 +70,7 @@ public final class Client extends Instance {
         this.overrideLog = new OverrideLog(reads, readiness, threads.checks());
         this.tokens = new TokenBarrier(
                 local.replica(), new CatchUpFetches(fetcher, local.replica(), threads), threads, this::shown);
-        this.listenerWaits = new ListenerWaits(name().name(), atMost -> fetchNow(fetcher), reads);
+        this.listenerWaits = new ListenerWaits(name().name(), atMost -> fetchNow(), reads);
     }
 
     /**
@@ -120,7 +120,7 @@ public final class Client extends Instance {
     }
 
     /** Returns the revision of the node that answers, once the application can read it. */
-    private CompletableFuture<Long> fetchNow(Fetcher fetcher) {
+    private CompletableFuture<Long> fetchNow() {
         CompletableFuture<Void> fetched = new CompletableFuture<>();
         Runnable fetch = () -> {
             try {

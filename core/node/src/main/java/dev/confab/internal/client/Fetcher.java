@@ -86,7 +86,7 @@ final class Fetcher {
         if (lacks(next, own, isWhole || answer.asOfMillis().orElse(0) > 0)) {
             needsWhole = true;
             throw RequestFailure.unavailable(
-                    upstream.url() + " leads to a node at " + head + ", which lacks commits of" + " this client at "
+                    upstream.url() + " leads to a node at " + head + ", which lacks commits of this client at "
                             + own.head() + "; if the cluster runs on an older copy of its disks, " + reset());
         }
         boolean hasNews = own.head().isBehind(head)
@@ -190,10 +190,10 @@ final class Fetcher {
                 .orElse("restart this application to take the new values");
     }
 
-    private void confirm(Confirmed word) {
+    private void confirm(Confirmed next) {
         Confirmed last = confirmed;
-        if (last == null || !last.epoch().equals(word.epoch()) || word.asOfNanos() - last.asOfNanos() > 0) {
-            confirmed = word;
+        if (last == null || !last.epoch().equals(next.epoch()) || next.asOfNanos() - last.asOfNanos() > 0) {
+            confirmed = next;
         }
     }
 

@@ -38,13 +38,21 @@ public abstract class Instance implements AutoCloseable {
         this.calls = new ApplicationCalls(threads);
     }
 
-    /** @throws UnsupportedOperationException on a client */
+    /**
+     * Returns this as a node.
+     *
+     * @throws UnsupportedOperationException on a client
+     */
     public abstract Node node();
 
     /** Empty on a client. For descriptions of both, which leave out what only a node has. */
     public abstract Optional<Node> asNode();
 
-    /** @throws IllegalArgumentException if this is a client, and that is none of its layers */
+    /**
+     * Checks that this instance has the values of that namespace.
+     *
+     * @throws IllegalArgumentException if this is a client, and that is none of its layers
+     */
     public abstract void requireHeld(String namespace);
 
     /** The connection to the cluster, and the age of the view. */

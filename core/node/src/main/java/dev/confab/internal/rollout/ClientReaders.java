@@ -12,7 +12,7 @@ import java.util.Optional;
 /** What clients mean for a rollout. They never have candidates, so a key that only they read cannot be tried. Immutable. */
 record ClientReaders(RolloutKeys keys, ClientSurvey.Result found) {
 
-    /** For whoever starts it; empty if no client has one of its namespaces. */
+    /** The notice at the start of the rollout; empty if no client has one of its namespaces. */
     Optional<String> notice() {
         List<String> names = concerned().stream().map(KnownClient::name).toList();
         return names.isEmpty()
@@ -20,7 +20,7 @@ record ClientReaders(RolloutKeys keys, ClientSurvey.Result found) {
                 : Optional.of("clients get the values only at the promotion: " + NameList.of(names));
     }
 
-    /** Why it must not go on by itself, if no node reads the keys of those numbers; empty if it may. */
+    /** Why the rollout has to pause if no node reads the keys with those numbers; empty if no client reads them either. */
     Optional<String> untried(BitSet unread) {
         BitSet untried = new BitSet();
         List<String> names = new ArrayList<>();

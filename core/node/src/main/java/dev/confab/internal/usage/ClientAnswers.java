@@ -48,7 +48,7 @@ final class ClientAnswers {
                 .toBytes();
     }
 
-    /** Its number, and the first time also its bytes. */
+    /** Writes the number of a part, and at its first use also its bytes. */
     private static void writePart(WireWriter writer, ByteBuffer part, Map<ByteBuffer, Integer> numbers) {
         Integer known = numbers.putIfAbsent(part, numbers.size());
         if (known == null) {
@@ -84,12 +84,12 @@ final class ClientAnswers {
         byName(latest(all)).forEach((name, namesakes) -> {
             for (Held held : namesakes) {
                 ClientReport report = held.report();
+                String suffix = namesakes.size() == 1
+                        ? ""
+                        : "#" + Integer.toHexString(held.key().hashCode());
                 try {
                     clients.add(new KnownClient(
-                            namesakes.size() == 1
-                                    ? name
-                                    : name + "#"
-                                            + Integer.toHexString(held.key().hashCode()),
+                            name + suffix,
                             held.principal(),
                             held.age(),
                             report.received(),

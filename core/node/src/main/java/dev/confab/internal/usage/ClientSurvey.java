@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/** Collects the reports of clients from the nodes that hold any. Confined to the node loop, but for {@link #reports}. */
+/** Collects the reports of clients from the nodes that hold any. Confined to the node loop, except for {@link #reports}. */
 public final class ClientSurvey {
 
     /** Stands for all namespaces. */
@@ -67,12 +67,12 @@ public final class ClientSurvey {
         });
     }
 
-    /** Those that this node holds. */
+    /** The reports that this node holds. */
     public ClientReports reports() {
         return reports;
     }
 
-    /** For the questions to all nodes, whose answers show which of them {@link #ask} has to ask. */
+    /** The survey for questions to all nodes. Its answers show which nodes hold reports. */
     public MarkedSurvey nodes() {
         return nodes;
     }

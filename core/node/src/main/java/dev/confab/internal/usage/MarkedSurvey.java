@@ -49,7 +49,11 @@ public final class MarkedSurvey {
             Collection<MemberView> nodes, String subject, byte[] question, Survey.AnswerHandler handler) {
         return survey.ask(nodes, subject, question, (node, certificate, answer) -> {
             boolean isMarked = answer.length > 0 && answer[answer.length - 1] == MARK;
-            var unused = isMarked ? marked.add(node) : marked.remove(node);
+            if (isMarked) {
+                marked.add(node);
+            } else {
+                marked.remove(node);
+            }
             handler.onAnswer(node, certificate, isMarked ? Arrays.copyOf(answer, answer.length - 1) : answer);
         });
     }

@@ -41,7 +41,7 @@ final class ClientApplicationTest {
     void serve() throws IOException {
         Path token = Files.writeString(home.resolve("token"), "t".repeat(32));
         String address;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             address = "127.0.0.1:" + free.getLocalPort();
         }
         HttpApi api = HttpApi.on(address).layersToken("checkout", token, OWN);
