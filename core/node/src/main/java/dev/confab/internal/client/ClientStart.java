@@ -90,7 +90,7 @@ final class ClientStart {
         }
     }
 
-    /** An application binds pool sizes and addresses once, and would keep old ones although the cluster is up. */
+    /** Waits for an answer before a start from disk, since an application binds pool sizes and addresses only once. */
     void awaitLive(Duration liveMax, Duration atMost) {
         if (!hasUnconfirmedCopy.get()) {
             return;
@@ -121,7 +121,7 @@ final class ClientStart {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            // the caller looks at the state
+            // the caller checks the state
         }
     }
 }

@@ -47,7 +47,7 @@ final class ContactProblem {
                 + poller.last().failure().map(failure -> "; " + failure.text()).orElse("");
     }
 
-    /** Without values, the start says it. */
+    /** Logs nothing for a client without values, whose start reports the failure. */
     void log() {
         Optional<RequestFailure> failure = failure().filter(any -> readiness.isReady());
         if (failure.isPresent()) {

@@ -153,7 +153,7 @@ final class Fetcher {
     private Answer read(HttpURLConnection answer, InputStream body) throws IOException, RequestFailure {
         if (!String.valueOf(answer.getContentType()).startsWith(Excerpt.CONTENT_TYPE)) {
             throw RequestFailure.unavailable(
-                    upstream.url() + " answers with something else than an excerpt; check the URL, and any proxy");
+                    upstream.url() + " answers with something other than an excerpt; check the URL, and any proxy");
         }
         String asOf = answer.getHeaderField(Excerpt.AS_OF);
         try {
@@ -166,22 +166,22 @@ final class Fetcher {
         }
     }
 
-    /** Takes that state if it is ahead. One of the same epoch that is not still confirms the replica. On the loop. */
+    /** Takes that state if it is ahead, and ignores an older one of the same epoch. On the loop. */
     private void take(State next, boolean hasNews) throws RequestFailure {
         Head own = local.replica().state().head();
         if (local.clusterBinding().isForeign(next)) {
-            throw stranger("another cluster than the one that this client's values are from");
+            throw foreign("another cluster than the one that this client's values are from");
         } else if (local.replica().advance(next)) {
             file.ifPresent(copy -> copy.keep(next, hasNews ? ExcerptFile.When.SOON : ExcerptFile.When.AT_CLOSE));
         } else if (next.head().epoch().compareTo(own.epoch()) < 0) {
             throw RequestFailure.unavailable(upstream.url() + " leads to a node at " + next.head()
                     + ", which has missed a recovery; this client is at " + own);
         } else if (!next.head().epoch().equals(own.epoch())) {
-            throw stranger("a cluster at " + next.head() + ", which does not continue this client's " + own);
+            throw foreign("a cluster at " + next.head() + ", which does not continue this client's " + own);
         }
     }
 
-    private RequestFailure stranger(String what) {
+    private RequestFailure foreign(String what) {
         return RequestFailure.refused(upstream.url() + " leads to " + what + "; correct the URL, or " + reset());
     }
 

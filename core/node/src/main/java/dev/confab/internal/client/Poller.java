@@ -19,7 +19,7 @@ final class Poller implements ClientHealth.Contact {
     static final Duration BACK_OFF_MIN = Duration.ofMillis(500);
     static final Duration BACK_OFF_MAX = Duration.ofSeconds(10);
 
-    /** The least time between two polls that bring nothing, whatever answers them. */
+    /** The least time between two polls without changes, in case a server answers them at once. */
     private static final Duration IDLE_MIN = Duration.ofMillis(200);
 
     private final Fetcher fetcher;

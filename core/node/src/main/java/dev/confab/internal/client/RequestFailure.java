@@ -1,6 +1,6 @@
 package dev.confab.internal.client;
 
-/** A request that brought nothing usable. The message says what to do, and has no token. */
+/** A request of a client has failed. The message says what to do, and has no token. */
 final class RequestFailure extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -8,9 +8,9 @@ final class RequestFailure extends Exception {
     private final Kind kind;
 
     enum Kind {
-        /** Another node, or a later attempt, may do better. */
+        /** A retry may succeed, also on another node. */
         UNAVAILABLE,
-        /** Somebody has to act: on the token, the grants or the URL. */
+        /** The token, the grants or the URL must be corrected. */
         REFUSED
     }
 

@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * What a client says of itself. It has no values, and is not trusted. The two large parts stay encoded, since the clients of one
+ * The state that a client reports. It has no values, and is not trusted. The two large parts stay encoded, since the clients of one
  * application send the same bytes and a node keeps them once. Later releases may add to the end of each part. Immutable.
  *
  * @param id random, for one start of the client

@@ -44,7 +44,7 @@ public final class ClientSurvey {
 
         public static final Result NONE = new Result(List.of(), List.of());
 
-        /** The clients that still report. */
+        /** The clients that are not silent. */
         public List<KnownClient> living() {
             return clients.stream().filter(client -> !client.isSilent()).toList();
         }

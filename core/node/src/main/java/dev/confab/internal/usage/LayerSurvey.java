@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Finds out which layers the running applications of a namespace have, by one question to each node. Confined to the node loop. */
@@ -67,20 +68,17 @@ public final class LayerSurvey {
                 .writeString(namespace)
                 .writeBoolean(scope == Scope.OWN_AND_BELOW)
                 .toBytes();
+        BiConsumer<String, List<List<String>>> add = (application, lists) -> lists.forEach(list ->
+                applications.computeIfAbsent(list, first -> new HashSet<>()).add(application));
         return survey.ask(nodes, SUBJECT, question, (node, answer) -> {
                     List<List<String>> lists = decode(answer);
-                    String application = unanswered.remove(node);
-                    lists.forEach(list -> applications
-                            .computeIfAbsent(list, first -> new HashSet<>())
-                            .add(application));
+                    add.accept(unanswered.remove(node), lists);
                 })
                 .thenCompose(older -> clients.ask(Set.of(namespace), ClientSurvey.Detail.SUMMARY)
                         .thenApply(found -> {
                             for (KnownClient client : found.living()) {
-                                lists(List.of(new Layers(List.of(), client.layers())), namespace, scope)
-                                        .forEach(list -> applications
-                                                .computeIfAbsent(list, first -> new HashSet<>())
-                                                .add(client.application()));
+                                Layers view = new Layers(List.of(), client.layers());
+                                add.accept(client.application(), lists(List.of(view), namespace, scope));
                             }
                             return new Result(applications, unanswered.size() - older.size(), older.size());
                         }));
