@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes behind a load balancer, in virtual time. */
+@Tag("slow")
 final class ClientReportsTest {
 
     private long nowNanos;
