@@ -129,7 +129,10 @@ final class Forecaster {
         long audience =
                 fleet.living().filter(run -> reports.hasAnswered(run.id())).count();
         if (audience == 0) {
-            return stall("before the first step", "there are no " + plan.audience() + " now" + otherValues(nodes));
+            String detail =
+                    clients.untried(readers.unread()).map(why -> "; " + why).orElse("");
+            return stall(
+                    "before the first step", "there are no " + plan.audience() + " now" + otherValues(nodes) + detail);
         }
 
         StepPlanner everybody = new StepPlanner(rollout, fleet, readers, reports, voters);

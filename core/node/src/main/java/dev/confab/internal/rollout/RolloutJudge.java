@@ -111,9 +111,10 @@ final class RolloutJudge {
         fleet.identify(reports);
     }
 
-    /** The namespaces whose clients it has to know before it decides: none, unless a step is over and a key has no reader. */
+    /** The namespaces whose clients it has to know before it decides: none, unless a key has no reader, and a step is over or finds no holder. */
     Set<String> namespacesOfClients() {
-        return isObserved() && !readers.unread().isEmpty() ? keys.byNamespace().keySet() : Set.of();
+        boolean isDue = isObserved() || (fleet.holders().isEmpty() && mayPauseAfter(PATIENCE_NANOS));
+        return isDue && !readers.unread().isEmpty() ? keys.byNamespace().keySet() : Set.of();
     }
 
     void onClients(ClientSurvey.Result found) {
@@ -209,7 +210,9 @@ final class RolloutJudge {
         String why = fleet.living().findAny().isPresent()
                 ? "none of the " + audience + " can take it: the leader and a majority of the voters never do"
                 : "there are no " + audience;
-        return pauseAfter(PATIENCE_NANOS, withLeftOut(why));
+        String detail =
+                clients.untried(readers.unread()).map(text -> "; " + text).orElse("");
+        return pauseAfter(PATIENCE_NANOS, withLeftOut(why) + detail);
     }
 
     private Optional<Command> conclude(Reports reports) {
@@ -258,11 +261,13 @@ final class RolloutJudge {
         return 2 * rollout.plan().observation().toNanos() + PATIENCE_NANOS;
     }
 
-    /** The time begins again when the holders change: a deployment can take longer than any step. */
     private Optional<Command> pauseAfter(long nanos, String why) {
-        return fleet.unchangedNanos() >= nanos && (isRunning(rollout) || isStepRequested())
-                ? control(RolloutAction.PAUSE, why)
-                : Optional.empty();
+        return mayPauseAfter(nanos) ? control(RolloutAction.PAUSE, why) : Optional.empty();
+    }
+
+    /** The time begins again when the holders change: a deployment can take longer than any step. */
+    private boolean mayPauseAfter(long nanos) {
+        return fleet.unchangedNanos() >= nanos && (isRunning(rollout) || isStepRequested());
     }
 
     private Optional<Command> control(RolloutAction action, String note) {

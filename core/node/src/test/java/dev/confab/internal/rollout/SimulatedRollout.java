@@ -66,6 +66,7 @@ final class SimulatedRollout {
     final Map<PeerId, Long> starts = new HashMap<>();
     BiFunction<PeerId, NodeReport.Finding, NodeReport.Finding> findings = (node, well) -> well;
     KeyUse usualUse = READS_BOTH;
+    ClientSurvey.Result clients = ClientSurvey.Result.NONE;
     boolean hasLeader = true;
     int term = 1;
     long now = -100 * SECOND;
@@ -189,7 +190,7 @@ final class SimulatedRollout {
         RolloutKeys previewed = RolloutKeys.ofPreview(client.machine.state(), start);
         Map<PeerId, NodeReport> reports = nodes.keySet().stream()
                 .collect(Collectors.toMap(node -> node, node -> report(node, NodeReport.PREVIEW)));
-        return new Forecaster(start, previewed, access(), ClientSurvey.Result.NONE)
+        return new Forecaster(start, previewed, access(), clients)
                 .forecast(List.copyOf(nodes.values()), withCertificates(reports), risk())
                 .lines();
     }
@@ -203,6 +204,9 @@ final class SimulatedRollout {
         if (hasLeader) {
             RolloutJudge judge = judges.get(leader());
             VoterRisk risk = risk();
+            if (!judge.namespacesOfClients().isEmpty()) {
+                judge.onClients(clients);
+            }
             judge.decide(ask(node -> judge.needsReportOf(node, risk)), risk).ifPresent(this::send);
         }
     }
