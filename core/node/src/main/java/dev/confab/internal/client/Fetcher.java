@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fetcher {
 
-    /** Above the largest store. */
     static final int ANSWER_BYTES_MAX = 256 << 20;
 
     private static final Duration LOOP_MAX = Duration.ofSeconds(10);
@@ -154,6 +153,11 @@ final class Fetcher {
         if (!String.valueOf(answer.getContentType()).startsWith(Excerpt.CONTENT_TYPE)) {
             throw RequestFailure.unavailable(
                     upstream.url() + " answers with something other than an excerpt; check the URL, and any proxy");
+        }
+        if (answer.getContentLengthLong() > ANSWER_BYTES_MAX) {
+            throw RequestFailure.refused("the layers of a client may have at most " + ANSWER_BYTES_MAX
+                    + " bytes, but have " + answer.getContentLengthLong()
+                    + "; move values out of them, or make this application a node");
         }
         String asOf = answer.getHeaderField(Excerpt.AS_OF);
         try {

@@ -168,6 +168,9 @@ final class Upstream {
             return RequestFailure.refused(answers + " and points to "
                     + Escapes.line(String.valueOf(http.getHeaderField("Location")))
                     + "; a client follows no redirect, so give it the final URL");
+        } else if (detail == null && status >= 502 && status <= 504) {
+            return RequestFailure.unavailable(
+                    answers + ", so a proxy or load balancer reaches no node; check that the nodes behind it run");
         }
         String text = answers + (detail == null ? ", which is no answer of Confab; " + foreignAdvice() : ": " + detail);
         if (status == 403 && detail != null) { // the node names only the first layer that is denied
