@@ -8,6 +8,8 @@ import dev.confab.model.Condition;
 import dev.confab.model.VersionedValue;
 import dev.confab.settings.Decoder;
 import dev.confab.settings.Decoders;
+import dev.confab.settings.Flag;
+import dev.confab.settings.Flags;
 import dev.confab.settings.Setting;
 import dev.confab.settings.ValueType;
 import dev.confab.watch.Listener;
@@ -24,7 +26,7 @@ import java.util.SortedMap;
  * good value and says so in {@link Status#problem}. If it has none, {@code get} throws, and {@link #versioned}, {@link #toMap} and
  * listeners give the sealed text.
  */
-public abstract sealed class ConfigView permits ConfigMap, LayeredMap {
+public abstract sealed class ConfigView implements Flags permits ConfigMap, LayeredMap {
 
     final Instance instance;
     final Layers layers;
@@ -132,6 +134,11 @@ public abstract sealed class ConfigView permits ConfigMap, LayeredMap {
     /** As {@link #bind(String, Record)}, with decoders of the application for parts of the record. */
     public <T extends Record> Setting<T> bind(String prefix, T defaults, Decoders decoders) {
         return instance.reads().settings().bind(layers, prefix, Binder.of(defaults, decoders));
+    }
+
+    @Override
+    public <T> Flag<T> flag(String name, Class<T> type, T fallback) {
+        return instance.reads().settings().flag(layers, name, type, fallback);
     }
 
     /** Where the value of a key comes from, since when, and who was told. */

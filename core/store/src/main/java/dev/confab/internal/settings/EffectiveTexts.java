@@ -97,6 +97,11 @@ final class EffectiveTexts {
         return secrets.resolve(key, () -> Placeholders.resolve(key, name -> raw(key, name)));
     }
 
+    /** Returns the text of exactly that key, which has one, with its placeholders as they were written. */
+    String unresolved(String key) {
+        return Objects.requireNonNull(secrets.resolve(key, () -> raw(key, key)));
+    }
+
     SecretReads secrets() {
         return secrets;
     }

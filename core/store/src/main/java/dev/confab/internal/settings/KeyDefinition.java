@@ -33,7 +33,7 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
 
     @Override
     public Resolution<T> make(EffectiveTexts texts) {
-        return isOneText() ? makeOfText(texts) : makeOfParts(texts);
+        return isOneText() ? makeOfText(texts) : makeOfParts(key, part, texts);
     }
 
     /** Whether it cannot have keys of its own for each of several values. */
@@ -48,10 +48,7 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
         }
         String one = found.contains(key) ? key : found.get(0);
         try {
-            if (found.size() > 1 && !found.contains(key)) {
-                throw new IllegalArgumentException(
-                        "expected one of " + one + " and " + found.get(1) + ", both are set");
-            }
+            requireOneSpelling(key, found);
             if (!type.isText() && texts.isEmptyVariable(one)) {
                 throw new IllegalArgumentException(BindingError.NOTHING);
             }
@@ -63,8 +60,15 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
         }
     }
 
+    static void requireOneSpelling(String key, List<String> found) {
+        if (found.size() > 1 && !found.contains(key)) {
+            throw new IllegalArgumentException(
+                    "expected one of " + found.get(0) + " and " + found.get(1) + ", both are set");
+        }
+    }
+
     @SuppressWarnings("unchecked") // the part of a type makes its values
-    private Resolution<T> makeOfParts(EffectiveTexts texts) {
+    static <T> Resolution<T> makeOfParts(String key, ComponentReader part, EffectiveTexts texts) {
         ComponentTexts parts = new ComponentTexts(texts);
         return part.isSet(key, parts)
                 ? parts.resolution((T) part.read(key, null, parts), key)

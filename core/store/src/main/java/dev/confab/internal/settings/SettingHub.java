@@ -1,6 +1,7 @@
 package dev.confab.internal.settings;
 
 import dev.confab.internal.concurrent.CallTotals;
+import dev.confab.internal.flags.FlagRules;
 import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.LayeredViews;
@@ -9,6 +10,7 @@ import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seals;
 import dev.confab.internal.text.Log;
+import dev.confab.settings.Flag;
 import dev.confab.settings.Rejection;
 import dev.confab.settings.Setting;
 import dev.confab.settings.ValueType;
@@ -102,6 +104,14 @@ public final class SettingHub implements LayeredViews.Observer {
      */
     public <T> Setting<T> bind(Layers layers, String prefix, Binder<T> binder) {
         return bound(views.of(layers), new RecordDefinition<>(KeyNames.prefix(prefix), binder), binder.defaults());
+    }
+
+    /** Returns the flag of that name. Those with equal arguments share one setting. */
+    public <T> Flag<T> flag(Layers layers, String name, Class<T> type, T fallback) {
+        FlagRules<T> unset = FlagRules.unset(Objects.requireNonNull(fallback, "fallback"));
+        return FlagAccess.FLAG
+                .get()
+                .of(bound(views.of(layers), new FlagDefinition<>(name, TypeDecoder.of(type)), unset));
     }
 
     /** What equals and hashCode of a fallback do is not known: no lock is held then, for the node loop waits for it. */

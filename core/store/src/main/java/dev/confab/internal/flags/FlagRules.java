@@ -1,0 +1,114 @@
+package dev.confab.internal.flags;
+
+import dev.confab.settings.Decoder;
+import dev.confab.settings.FlagReason;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A flag's rules with their values and lists, ready to answer. Immutable; equal if rules, lists and the default are. */
+public final class FlagRules<T> {
+
+    private final Positions positions;
+    private final List<Rule> rules;
+    private final List<List<T>> values;
+    private final @Nullable T fallback;
+
+    /**
+     * What a subject gets, and why.
+     *
+     * @param rule its number, from 1; 0 if there are no rules
+     * @param text of that rule
+     */
+    public record Match<T>(T value, FlagReason reason, int rule, String text) {}
+
+    private FlagRules(Positions positions, List<Rule> rules, List<List<T>> values, @Nullable T fallback) {
+        this.positions = positions;
+        this.rules = rules;
+        this.values = values;
+        this.fallback = fallback;
+    }
+
+    /** What a flag has while nobody has set it. */
+    public static <T> FlagRules<T> unset(T fallback) {
+        return new FlagRules<>(new Positions(0), List.of(), List.of(), fallback);
+    }
+
+    /**
+     * @param name without {@link FlagText#PREFIX}
+     * @param lists is asked once for each; what it throws is passed on
+     * @throws FlagSyntaxException if the decoder refuses a value
+     */
+    public static <T> FlagRules<T> of(
+            String name, FlagText text, Decoder<T> decoder, Function<Placeholder, List<String>> lists) {
+        List<List<T>> values = text.rules().stream()
+                .map(rule -> rule.shares().stream()
+                        .map(share -> decode(share.value(), decoder))
+                        .toList())
+                .toList();
+        Map<Placeholder, List<String>> read = new HashMap<>();
+        List<Rule> rules = text.rules().stream()
+                .map(rule -> rule.resolved(list -> read.computeIfAbsent(list, lists)))
+                .toList();
+        return new FlagRules<>(Positions.of(name), rules, values, null);
+    }
+
+    private static <T> T decode(Token value, Decoder<T> decoder) {
+        try {
+            return decoder.decode(value.text());
+        } catch (IllegalArgumentException e) {
+            throw value.mistake("the value " + value + " does not fit the flag's type: " + e.getMessage());
+        }
+    }
+
+    /** Does not allocate. */
+    public T valueFor(SubjectTexts subject) {
+        for (int i = 0; i < rules.size(); i++) {
+            int share = rules.get(i).match(subject, positions);
+            if (share != Rule.NO_MATCH) {
+                return values.get(i).get(share);
+            }
+        }
+        return fallback();
+    }
+
+    public Match<T> match(SubjectTexts subject) {
+        for (int i = 0; i < rules.size(); i++) {
+            Rule rule = rules.get(i);
+            int share = rule.match(subject, positions);
+            if (share != Rule.NO_MATCH) {
+                return new Match<>(values.get(i).get(share), reason(rule, i), i + 1, rule.text());
+            }
+        }
+        return new Match<>(fallback(), FlagReason.UNSET, 0, "");
+    }
+
+    private static FlagReason reason(Rule rule, int index) {
+        if (!rule.hasWholeShare()) {
+            return FlagReason.SHARE;
+        } else if (!rule.conditions().isEmpty()) {
+            return FlagReason.CONDITION;
+        }
+        return index == 0 ? FlagReason.EVERYBODY : FlagReason.OTHERWISE;
+    }
+
+    private T fallback() {
+        return Objects.requireNonNull(fallback, "one of the rules matches everybody");
+    }
+
+    /** The values follow from the rules. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof FlagRules<?> that
+                && rules.equals(that.rules)
+                && Objects.equals(fallback, that.fallback);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(rules, fallback);
+    }
+}

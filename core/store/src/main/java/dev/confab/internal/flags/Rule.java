@@ -1,0 +1,61 @@
+package dev.confab.internal.flags;
+
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * One rule of a flag. A value without a share has one of 100 %. Immutable.
+ *
+ * @param text as it was written
+ * @param shares side by side from position 0
+ * @param by the label that gives a subject its position
+ */
+record Rule(String text, List<Share> shares, String by, List<Condition> conditions) {
+
+    static final int NO_MATCH = -1;
+
+    /** The value of those whose position is at least {@code from}, and below {@code to}. */
+    record Share(Token value, int from, int to) {
+
+        /** Only such a one matches a subject without a position. */
+        boolean isWhole() {
+            return to - from == Positions.COUNT;
+        }
+    }
+
+    /** Returns the index of the subject's share, or {@link #NO_MATCH}. Does not allocate, hence no iterators. */
+    int match(SubjectTexts subject, Positions positions) {
+        for (int i = 0; i < conditions.size(); i++) {
+            if (!conditions.get(i).isMetBy(subject)) {
+                return NO_MATCH;
+            }
+        }
+        int position = shares.get(0).isWhole() ? Positions.NONE : positions.of(subject, by);
+        for (int i = 0; i < shares.size(); i++) {
+            Share share = shares.get(i);
+            if (share.isWhole() || (position >= share.from() && position < share.to())) {
+                return i;
+            }
+        }
+        return NO_MATCH;
+    }
+
+    boolean hasWholeShare() {
+        return shares.stream().anyMatch(Share::isWhole);
+    }
+
+    boolean matchesEverybody() {
+        return conditions.isEmpty() && hasWholeShare();
+    }
+
+    /** Returns this rule with the items of its lists. */
+    Rule resolved(Function<Placeholder, List<String>> read) {
+        List<Condition> all = conditions.stream()
+                .map(condition -> condition instanceof Condition.Among among
+                        ? new Condition.Among(
+                                among.label(), among.isNegated(), among.items().resolved(read))
+                        : condition)
+                .toList();
+        return new Rule(text, shares, by, all);
+    }
+}
