@@ -17,6 +17,7 @@ import dev.confab.runtime.UntrustedCopies;
 import dev.confab.schema.Rule;
 import dev.confab.settings.Decoders;
 import dev.confab.settings.Default;
+import dev.confab.settings.FlagResult;
 import dev.confab.settings.Origin;
 import dev.confab.settings.Subject;
 import dev.confab.settings.ValueType;
@@ -58,12 +59,13 @@ final class ClientMethodsTest {
             Confab: isServingBundle layered listenToConnection listenToRejections map metrics schema status toString token
             Author: as map name schema toString
             ConfigMap: as because bind bounded explain export exportFile get isSealed list listen name optional setting
-            ConfigMap: size toMap toString versioned within
+            ConfigMap: flag size toMap toString versioned within
             LayeredMap: bind explain get listen name namespaces optional overriddenBy setting size toMap toString versioned
-            LayeredMap: withLayers
+            LayeredMap: flag withLayers
             ConfigList: items records toString
             ConfigSchema: as because describe force ifRevision rule rules toString within
             Setting: close get map onChange origin reading toString version
+            Flag: close explain get onChange origin toString
             ConfabMetrics: prometheusText
             """);
 
@@ -84,10 +86,12 @@ final class ClientMethodsTest {
     private static final Set<String> NOT_CALLED = methods("""
             Confab: close start startInMemory
             Setting: of
+            Flag: of
             """);
 
     /** What working methods return besides records and enums, and has no way back to the client. */
-    private static final Set<Class<?>> PLAIN = Set.of(Subscription.class, Rule.class, Freshness.class, Origin.class);
+    private static final Set<Class<?>> PLAIN =
+            Set.of(Subscription.class, Rule.class, Freshness.class, Origin.class, FlagResult.class);
 
     @TempDir
     static Path home;
@@ -122,6 +126,7 @@ final class ClientMethodsTest {
                 client.map("prod").list("hosts"),
                 client.schema("prod"),
                 client.map("prod").setting("size", Integer.class, 0),
+                client.map("prod").flag("on", Boolean.class, false),
                 client.metrics());
         List<Class<?>> types =
                 reachable.stream().<Class<?>>map(Object::getClass).toList();

@@ -18,7 +18,9 @@ import dev.confab.runtime.Connection;
 import dev.confab.schema.Rule;
 import dev.confab.schema.ValueKind;
 import dev.confab.sealing.SealedException;
+import dev.confab.settings.Flag;
 import dev.confab.settings.Setting;
+import dev.confab.settings.Subject;
 import dev.confab.testing.LogCapture;
 import dev.confab.testing.TestSealKey;
 import dev.confab.watch.Watch;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,6 +81,25 @@ final class ClientTest {
         assertThat(size.get()).isEqualTo(2);
         assertThat(client.status().rejectedValues()).singleElement().asString().contains("over global is not taken");
         assertThat(metric(client, "confab_rejected_values")).isEqualTo("1");
+    }
+
+    @Test
+    void shouldAnswerAFlagAsTheNodeDoes() {
+        Confab client = cluster.start(cluster.client());
+        Flag<String> here = client.layered("prod", "orders").flag("theme", String.class, "none");
+        Flag<String> there = voter.layered("prod", "orders").flag("theme", String.class, "none");
+
+        voter.map("prod/orders")
+                .put("flags.theme", "red if id = ${testers}; blue for 30%; grey")
+                .join();
+        voter.map("global").put("testers", "1, 2").join();
+        client.awaitListeners(PATIENCE);
+
+        List<Subject> subjects =
+                LongStream.range(0, 1_000).mapToObj(Subject::of).toList();
+        assertThat(subjects.stream().map(here::get))
+                .contains("red", "blue", "grey")
+                .isEqualTo(subjects.stream().map(there::get).toList());
     }
 
     @Test

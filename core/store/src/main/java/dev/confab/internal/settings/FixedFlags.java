@@ -1,7 +1,6 @@
 package dev.confab.internal.settings;
 
 import dev.confab.internal.flags.FlagRules;
-import dev.confab.internal.flags.FlagText;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.seal.Keyring;
@@ -34,12 +33,10 @@ public final class FixedFlags implements Flags {
 
     @Override
     public <T> Flag<T> flag(String name, Class<T> type, T fallback) {
-        String key = FlagText.key(name);
         Resolution<FlagRules<T>> rules =
                 new FlagDefinition<>(name, TypeDecoder.of(type)).make(new EffectiveTexts(values));
         if (rules instanceof Resolution.Failed<FlagRules<T>> failed) {
-            throw new IllegalArgumentException(
-                    key + ": " + failed.faults().get(0).reason());
+            throw new IllegalArgumentException(failed.faults().get(0).toString());
         }
         return rules instanceof Resolution.Made<FlagRules<T>> made
                 ? FlagAccess.FLAG.get().of(Setting.of(made.value()))

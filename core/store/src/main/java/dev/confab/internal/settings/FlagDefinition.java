@@ -4,7 +4,11 @@ import dev.confab.internal.flags.FlagRules;
 import dev.confab.internal.flags.FlagText;
 import dev.confab.internal.flags.Placeholder;
 import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.seal.WithheldException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -33,32 +37,50 @@ record FlagDefinition<T>(String flag, TypeDecoder<T> type) implements SettingDef
             if (texts.isEmptyVariable(key)) {
                 return failed(key, BindingError.NOTHING);
             }
-            FlagText text = FlagText.parse(texts.unresolved(key));
-            return new Resolution.Made<>(
-                    FlagRules.of(flag, text, type::decode, list -> items(list, texts)), texts.origin(key));
+            return withLists(key, FlagText.parse(texts.unresolved(key)), texts);
         } catch (IllegalArgumentException e) {
             return failed(key, BindingError.reason(e, texts.secrets().secretIn(key)));
         }
     }
 
-    private Resolution<FlagRules<T>> failed(String key, String reason) {
-        return new Resolution.Failed<>(List.of(new BindingError(key, reason)), Set.of(key));
+    /** Reads each list as a setting would, in either form. A bad list is its own key's fault. */
+    private Resolution<FlagRules<T>> withLists(String key, FlagText text, EffectiveTexts texts) {
+        Map<Placeholder, List<String>> lists = new HashMap<>();
+        for (Placeholder list : text.placeholders()) {
+            Resolution<List<String>> items = KeyDefinition.makeOfParts(list.key(), LIST.part(), texts);
+            if (items instanceof Resolution.Made<List<String>> made) {
+                lists.put(list, made.value());
+            } else if (items instanceof Resolution.Failed<List<String>> failed) {
+                return new Resolution.Failed<>(failed.faults(), failed.spoilt());
+            } else {
+                texts.secrets().onMissingIn(key, list.key());
+                if (list.fallback().isEmpty()) {
+                    return missing(key, list.key(), texts);
+                }
+                lists.put(list, LIST.decode(list.fallback().get()));
+            }
+        }
+        return new Resolution.Made<>(
+                FlagRules.of(flag, text, type::decode, list -> Objects.requireNonNull(lists.get(list))),
+                texts.origin(key));
     }
 
-    /** Reads a list as a setting would, in either form. */
-    private static List<String> items(Placeholder list, EffectiveTexts texts) {
-        String key = list.key();
-        Resolution<List<String>> items = KeyDefinition.makeOfParts(key, LIST.part(), texts);
-        if (items instanceof Resolution.Made<List<String>> made) {
-            return made.value();
-        } else if (items instanceof Resolution.Failed<List<String>> failed) {
-            throw new IllegalArgumentException(
-                    "its list cannot be read: " + failed.faults().get(0));
+    /** The fault of both keys, so that whoever has removed the list is told too. Sealed rules do not name it. */
+    private Resolution<FlagRules<T>> missing(String key, String list, EffectiveTexts texts) {
+        String secret = texts.secrets().secretIn(key);
+        if (secret != null) {
+            return failed(key, WithheldException.reason("one of its lists has no value", secret));
         }
-        return list.fallback()
-                .map(LIST::decode)
-                .orElseThrow(() -> new IllegalArgumentException("its list " + key
-                        + " has no value; set that key, or write ${" + key + ":} for a list that may be missing"));
+        String advice = " has no value; set that key, or write ${" + list + ":} for a list that may be missing";
+        return new Resolution.Failed<>(
+                List.of(
+                        new BindingError(key, BindingError.cut("its list " + list + advice)),
+                        new BindingError(list, BindingError.cut("this list of " + key + advice))),
+                Set.of(key));
+    }
+
+    private Resolution<FlagRules<T>> failed(String key, String reason) {
+        return new Resolution.Failed<>(List.of(new BindingError(key, reason)), Set.of(key));
     }
 
     /** Rules may have thousands of items. */

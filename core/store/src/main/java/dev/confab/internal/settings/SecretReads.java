@@ -73,6 +73,13 @@ final class SecretReads {
         }
     }
 
+    /** Notes that the text of one key, which was read unresolved, names another that has no value. */
+    void onMissingIn(String read, String key) {
+        if (secrets.containsKey(read)) {
+            fragments.add(KeyGroups.uniform(key));
+        }
+    }
+
     /** The names in placeholders that no key has, and that may be parts of a secret. In uniform spelling. */
     Set<String> fragments() {
         return fragments;
