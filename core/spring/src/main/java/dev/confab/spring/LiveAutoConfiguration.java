@@ -7,6 +7,7 @@ import dev.confab.internal.spring.source.PropertyChanges;
 import dev.confab.internal.spring.source.SecretBindHandler;
 import dev.confab.internal.spring.source.SecretProperties;
 import dev.confab.internal.spring.start.BootVersion;
+import dev.confab.internal.spring.start.FlagsRegistrar;
 import dev.confab.internal.spring.start.NodeMode;
 import dev.confab.internal.spring.start.RuntimeBeanRegistrar;
 import dev.confab.internal.spring.start.TestContexts;
@@ -59,6 +60,11 @@ class LiveAutoConfiguration {
                 ConfabPropertySource.class,
                 source -> new PropertyUpdates(
                         context, source, context.getBean("confabLiveInstances", LiveInstances.class)));
+    }
+
+    @Bean
+    static FlagsRegistrar confabFlagsRegistrar() {
+        return new FlagsRegistrar();
     }
 
     @Bean

@@ -15,6 +15,7 @@ import dev.confab.internal.spring.start.NodeMode;
 import dev.confab.internal.spring.start.TestContexts;
 import dev.confab.metrics.ConfabMeterBinder;
 import dev.confab.model.ImportMode;
+import dev.confab.settings.Flags;
 import dev.confab.testing.LogCapture;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestSealKey;
@@ -229,11 +230,17 @@ final class ClientApplicationTest {
     @Test
     void shouldGiveEachApplicationOfAProcessItsOwnLayers() {
         node.map("prod/billing").put("size", "7").join();
+        node.map("prod/billing").put("flags.new-login", "true").join();
 
         try (ConfigurableApplicationContext orders = runClient();
                 ConfigurableApplicationContext billing = runClient("--confab.namespace=prod/billing")) {
             assertThat(orders.getBean(Beans.class).size).isOne();
             assertThat(billing.getBean(Beans.class).size).isEqualTo(7);
+            assertThat(Stream.of(orders, billing)
+                            .map(each -> each.getBean(Flags.class)
+                                    .flag("new-login", Boolean.class, false)
+                                    .get()))
+                    .containsExactly(false, true);
         }
     }
 

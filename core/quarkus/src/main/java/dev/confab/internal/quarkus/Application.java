@@ -14,6 +14,7 @@ import dev.confab.internal.settings.BeanRejections;
 import dev.confab.internal.state.rollout.RestartMark;
 import dev.confab.internal.usage.HiddenKeys;
 import dev.confab.quarkus.PropertiesChangedEvent;
+import dev.confab.settings.Flags;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.Watch;
 import io.quarkus.runtime.ExecutionMode;
@@ -93,6 +94,10 @@ final class Application implements BeanContainer {
 
     Confab confab() {
         return confab;
+    }
+
+    Flags flags() {
+        return layers;
     }
 
     /** Gives the values of the start to the configuration that is being built. Mappings that are not injected are uses too. */

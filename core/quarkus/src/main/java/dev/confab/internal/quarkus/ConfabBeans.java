@@ -5,15 +5,19 @@ import dev.confab.internal.framework.HealthReport;
 import dev.confab.metrics.ConfabMeterBinder;
 import dev.confab.quarkus.Live;
 import dev.confab.quarkus.PropertiesChangedEvent;
+import dev.confab.settings.Flags;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.quarkus.runtime.ExecutionMode;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.SmallRyeConfig;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.spi.InjectionPoint;
@@ -43,6 +47,19 @@ class ConfabBeans {
         return node().orElseThrow(
                         () -> new IllegalStateException(
                                 "there is no node without confab.namespace, with confab.enabled=false, or during static initialization"));
+    }
+
+    /** An alternative, since a map that the application produces is a {@code Flags} too. A test's {@code @Mock} has priority 1. */
+    @Produces
+    @Alternative
+    @Priority(0)
+    @ApplicationScoped
+    Flags flags() {
+        if (ExecutionMode.current() == ExecutionMode.STATIC_INIT) {
+            throw new IllegalStateException(
+                    "there are no flags during static initialization; get the flag when it is first needed");
+        }
+        return NodeStarter.running().map(Application::flags).orElseGet(() -> Flags.of(Map.of()));
     }
 
     @Produces

@@ -37,6 +37,7 @@ final class DevModeTest {
     @Test
     void shouldStartItsNodeAgainAtEachReload() throws IOException {
         assertThat(get("/set?times=2")).isEqualTo("hello hello ");
+        assertThat(get("/flag?tester=ann")).isEqualTo("blue");
 
         DEV_MODE.modifySourceFile(Greeter.class, source -> source.replace("hello", "salut"));
         assertThat(get("/")).isEqualTo("salut salut ");
@@ -50,6 +51,7 @@ final class DevModeTest {
 
         DEV_MODE.modifyResourceFile("application.properties", text -> text.replace("enabled=true", "enabled=false"));
         assertThat(get("/")).isEqualTo("salut ");
+        assertThat(get("/flag")).isEqualTo("none");
     }
 
     private static String get(String path) throws IOException {

@@ -2,6 +2,8 @@ package dev.confab.internal.quarkus.deployment;
 
 import dev.confab.Confab;
 import dev.confab.quarkus.Live;
+import dev.confab.settings.Flags;
+import dev.confab.settings.Subject;
 import io.smallrye.config.ConfigMapping;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
@@ -25,9 +27,25 @@ public class Greeter {
     @Inject
     Provider<Confab> confab;
 
+    @Inject
+    Flags flags;
+
     @GET
     public String greet() {
         return "hello ".repeat(greeting.get().times());
+    }
+
+    @GET
+    @Path("flag")
+    public String flag(@QueryParam("tester") String tester) {
+        if (tester != null) {
+            confab.get().map("dev").put("testers[0]", tester).join();
+            confab.get()
+                    .map("dev/shop")
+                    .put("flags.theme", "blue if id = ${testers}; grey")
+                    .join();
+        }
+        return flags.flag("theme", String.class, "none").get(Subject.of("ann"));
     }
 
     @GET
