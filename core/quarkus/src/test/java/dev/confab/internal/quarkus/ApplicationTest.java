@@ -11,6 +11,7 @@ import dev.confab.Confab;
 import dev.confab.format.ConfigFormat;
 import dev.confab.internal.replica.Hider;
 import dev.confab.sealing.SealKey;
+import dev.confab.settings.Subject;
 import io.smallrye.config.SmallRyeConfig;
 import java.nio.charset.StandardCharsets;
 import java.security.KeyPairGenerator;
@@ -68,6 +69,16 @@ final class ApplicationTest {
 
         assertThat(shop.put(SHARED, "base", "soon")).contains("base");
         assertThat(shop.checkout().timeout()).isEqualTo(100);
+    }
+
+    @Test
+    void shouldNotRejectAFlagWhoseListHasAKeyForEachItem() {
+        shop.put(SHARED, "testers[0]", "ann");
+
+        assertThat(shop.put(OWN, "flags.theme", "blue if id = ${testers}; grey"))
+                .isEmpty();
+        assertThat(shop.application.flags().flag("theme", String.class, "none").get(Subject.of("ann")))
+                .isEqualTo("blue");
     }
 
     @Test

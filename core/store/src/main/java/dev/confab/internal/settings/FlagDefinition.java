@@ -5,11 +5,9 @@ import dev.confab.internal.flags.FlagText;
 import dev.confab.internal.flags.Placeholder;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.seal.WithheldException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules of one flag. They are parsed before their placeholders are read, so no item of a list can add a rule.
@@ -37,45 +35,32 @@ record FlagDefinition<T>(String flag, TypeDecoder<T> type) implements SettingDef
             if (texts.isEmptyVariable(key)) {
                 return failed(key, BindingError.NOTHING);
             }
-            return withLists(key, FlagText.parse(texts.unresolved(key)), texts);
+            return new Resolution.Made<>(rules(key, texts), texts.origin(key));
+        } catch (BrokenList e) {
+            return new Resolution.Failed<>(e.failed.faults(), e.failed.spoilt());
+        } catch (MissingList e) {
+            return missing(key, e, texts.secrets().secretIn(key));
         } catch (IllegalArgumentException e) {
             return failed(key, BindingError.reason(e, texts.secrets().secretIn(key)));
         }
     }
 
-    /** Reads each list as a setting would, in either form. A bad list is its own key's fault. */
-    private Resolution<FlagRules<T>> withLists(String key, FlagText text, EffectiveTexts texts) {
-        Map<Placeholder, List<String>> lists = new HashMap<>();
-        for (Placeholder list : text.placeholders()) {
-            Resolution<List<String>> items = KeyDefinition.makeOfParts(list.key(), LIST.part(), texts);
-            if (items instanceof Resolution.Made<List<String>> made) {
-                lists.put(list, made.value());
-            } else if (items instanceof Resolution.Failed<List<String>> failed) {
-                return new Resolution.Failed<>(failed.faults(), failed.spoilt());
-            } else {
-                texts.secrets().onMissingIn(key, list.key());
-                if (list.fallback().isEmpty()) {
-                    return missing(key, list.key(), texts);
-                }
-                lists.put(list, LIST.decode(list.fallback().get()));
-            }
-        }
-        return new Resolution.Made<>(
-                FlagRules.of(flag, text, type::decode, list -> Objects.requireNonNull(lists.get(list))),
-                texts.origin(key));
+    private FlagRules<T> rules(String key, EffectiveTexts texts) {
+        return FlagRules.of(flag, FlagText.parse(texts.unresolved(key)), type::decode, list -> {
+            texts.secrets().onNamedIn(key, list.key());
+            return items(list, texts);
+        });
     }
 
-    /** The fault of both keys, so that whoever has removed the list is told too. Sealed rules do not name it. */
-    private Resolution<FlagRules<T>> missing(String key, String list, EffectiveTexts texts) {
-        String secret = texts.secrets().secretIn(key);
+    /** Both keys are at fault, so that whoever has removed the list is told too. Sealed rules do not name it. */
+    private Resolution<FlagRules<T>> missing(String key, MissingList list, @Nullable String secret) {
         if (secret != null) {
             return failed(key, WithheldException.reason("one of its lists has no value", secret));
         }
-        String advice = " has no value; set that key, or write ${" + list + ":} for a list that may be missing";
         return new Resolution.Failed<>(
                 List.of(
-                        new BindingError(key, BindingError.cut("its list " + list + advice)),
-                        new BindingError(list, BindingError.cut("this list of " + key + advice))),
+                        new BindingError(key, BindingError.reason(list)),
+                        new BindingError(list.key, "it has no value, but " + key + " needs this list")),
                 Set.of(key));
     }
 
@@ -83,9 +68,47 @@ record FlagDefinition<T>(String flag, TypeDecoder<T> type) implements SettingDef
         return new Resolution.Failed<>(List.of(new BindingError(key, reason)), Set.of(key));
     }
 
+    /** Reads a list as a setting would, in either form. */
+    static List<String> items(Placeholder list, EffectiveTexts texts) {
+        String key = list.key();
+        Resolution<List<String>> items = KeyDefinition.makeOfParts(key, LIST.part(), texts);
+        if (items instanceof Resolution.Made<List<String>> made) {
+            return made.value();
+        } else if (items instanceof Resolution.Failed<List<String>> failed) {
+            throw new BrokenList(failed);
+        }
+        return list.fallback().map(LIST::decode).orElseThrow(() -> new MissingList(key));
+    }
+
     /** Rules may have thousands of items. */
     @Override
     public boolean isLight(LayeredValues present) {
         return false;
+    }
+
+    /** The list's own keys are at fault. */
+    private static final class BrokenList extends IllegalArgumentException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final transient Resolution.Failed<?> failed;
+
+        BrokenList(Resolution.Failed<?> failed) {
+            super("its list cannot be read: " + failed.faults().get(0));
+            this.failed = failed;
+        }
+    }
+
+    private static final class MissingList extends IllegalArgumentException {
+
+        private static final long serialVersionUID = 1L;
+
+        private final String key;
+
+        MissingList(String key) {
+            super("its list " + key + " has no value; set that key, or write ${" + key
+                    + ":} for a list that may be missing");
+            this.key = key;
+        }
     }
 }

@@ -73,8 +73,8 @@ final class SecretReads {
         }
     }
 
-    /** Notes that the text of one key, which was read unresolved, names another that has no value. */
-    void onMissingIn(String read, String key) {
+    /** Notes that the text of one key, which was read unresolved, names another. */
+    void onNamedIn(String read, String key) {
         if (secrets.containsKey(read)) {
             fragments.add(KeyGroups.uniform(key));
         }

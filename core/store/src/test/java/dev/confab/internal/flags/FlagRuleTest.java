@@ -13,10 +13,12 @@ import dev.confab.settings.Subject;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The same name, rules, lists and subject give the same answer in every release. Never change a pinned answer. */
+@Tag("slow")
 final class FlagRuleTest {
 
     @SeededTest(20)
