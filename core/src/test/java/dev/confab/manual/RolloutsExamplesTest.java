@@ -34,20 +34,19 @@ final class RolloutsExamplesTest {
         return id;
     }
 
-    private static boolean forRequests(Confab confab, String userId) {
-        Setting<Boolean> newLogin = confab.map("prod/acme/web").setting("login.new", Boolean.class, false);
+    private static int forRequests(Confab confab, String userId) {
+        Setting<Integer> pageSize = confab.map("prod/acme/web").setting("page.size", Integer.class, 20);
         confab.rollout()
-                .put("prod/acme/web", "login.new", "true")
+                .put("prod/acme/web", "page.size", "50")
                 .to(Audience.requests().label("tier", "beta"))
                 .steps(Step.percent(100))
-                .paused() // until somebody promotes or aborts it
                 .start()
                 .join();
 
         Subject user = Subject.of(userId).with("tier", "beta"); // once for each request
-        boolean isNew = newLogin.get(user);
-        newLogin.close(); // as the garbage collector may from here on; the node's check must count all the same
-        return isNew;
+        int size = pageSize.get(user);
+        pageSize.close(); // as the garbage collector may from here on; the node's check must count all the same
+        return size;
     }
 
     private static void check(Confab confab, AtomicInteger errorsLastMinute) {
@@ -69,7 +68,7 @@ final class RolloutsExamplesTest {
         try (Confab confab = Confab.startInMemory()) {
             assertThat(Printed.by(() -> start(confab)))
                     .contains("+http.timeout=300ms", "there are no nodes with application=orders");
-            assertThat(forRequests(confab, "ann")).isTrue();
+            assertThat(forRequests(confab, "ann")).isEqualTo(50);
             check(confab, new AtomicInteger(10));
             assertThat(confab.rollout("r3")
                             .awaitEnd(TestCluster.PATIENCE)
