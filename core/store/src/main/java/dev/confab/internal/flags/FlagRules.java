@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A flag's rules with their values and lists, ready to answer. Immutable; equal if rules, lists and the default are. */
 public final class FlagRules<T> {
 
-    private final Positions positions;
     private final List<Rule> rules;
-    private final List<List<T>> values;
+    private final RuleMatcher<T>[] matchers;
     private final @Nullable T fallback;
 
     /**
@@ -25,16 +25,16 @@ public final class FlagRules<T> {
      */
     public record Match<T>(T value, FlagReason reason, int rule, String text) {}
 
-    private FlagRules(Positions positions, List<Rule> rules, List<List<T>> values, @Nullable T fallback) {
-        this.positions = positions;
+    @SuppressWarnings("unchecked") // Java cannot create a generic array
+    private FlagRules(List<Rule> rules, List<RuleMatcher<T>> matchers, @Nullable T fallback) {
         this.rules = rules;
-        this.values = values;
+        this.matchers = (RuleMatcher<T>[]) matchers.toArray(new RuleMatcher<?>[0]);
         this.fallback = fallback;
     }
 
     /** What a flag has while nobody has set it. */
     public static <T> FlagRules<T> unset(T fallback) {
-        return new FlagRules<>(new Positions(0), List.of(), List.of(), fallback);
+        return new FlagRules<>(List.of(), List.of(), fallback);
     }
 
     /**
@@ -53,7 +53,11 @@ public final class FlagRules<T> {
         List<Rule> rules = text.rules().stream()
                 .map(rule -> rule.resolved(list -> read.computeIfAbsent(list, lists)))
                 .toList();
-        return new FlagRules<>(Positions.of(name), rules, values, null);
+        Positions positions = Positions.of(name);
+        List<RuleMatcher<T>> matchers = IntStream.range(0, rules.size())
+                .mapToObj(i -> new RuleMatcher<>(rules.get(i), values.get(i), positions))
+                .toList();
+        return new FlagRules<>(rules, matchers, null);
     }
 
     private static <T> T decode(Token value, Decoder<T> decoder) {
@@ -66,21 +70,21 @@ public final class FlagRules<T> {
 
     /** Does not allocate. */
     public T valueFor(SubjectTexts subject) {
-        for (int i = 0; i < rules.size(); i++) {
-            int share = rules.get(i).match(subject, positions);
-            if (share != Rule.NO_MATCH) {
-                return values.get(i).get(share);
+        for (RuleMatcher<T> matcher : matchers) {
+            T value = matcher.valueFor(subject);
+            if (value != null) {
+                return value;
             }
         }
         return fallback();
     }
 
     public Match<T> match(SubjectTexts subject) {
-        for (int i = 0; i < rules.size(); i++) {
-            Rule rule = rules.get(i);
-            int share = rule.match(subject, positions);
-            if (share != Rule.NO_MATCH) {
-                return new Match<>(values.get(i).get(share), reason(rule, i), i + 1, rule.text());
+        for (int i = 0; i < matchers.length; i++) {
+            T value = matchers[i].valueFor(subject);
+            if (value != null) {
+                return new Match<>(
+                        value, reason(rules.get(i), i), i + 1, rules.get(i).text());
             }
         }
         return new Match<>(fallback(), FlagReason.UNSET, 0, "");

@@ -12,8 +12,6 @@ import java.util.function.Function;
  */
 record Rule(String text, List<Share> shares, String by, List<Condition> conditions) {
 
-    static final int NO_MATCH = -1;
-
     /** The value of those whose position is at least {@code from}, and below {@code to}. */
     record Share(Token value, int from, int to) {
 
@@ -21,23 +19,6 @@ record Rule(String text, List<Share> shares, String by, List<Condition> conditio
         boolean isWhole() {
             return to - from == Positions.COUNT;
         }
-    }
-
-    /** Returns the index of the subject's share, or {@link #NO_MATCH}. Does not allocate, hence no iterators. */
-    int match(SubjectTexts subject, Positions positions) {
-        for (int i = 0; i < conditions.size(); i++) {
-            if (!conditions.get(i).isMetBy(subject)) {
-                return NO_MATCH;
-            }
-        }
-        int position = shares.get(0).isWhole() ? Positions.NONE : positions.of(subject, by);
-        for (int i = 0; i < shares.size(); i++) {
-            Share share = shares.get(i);
-            if (share.isWhole() || (position >= share.from() && position < share.to())) {
-                return i;
-            }
-        }
-        return NO_MATCH;
     }
 
     boolean hasWholeShare() {
