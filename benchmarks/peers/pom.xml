@@ -22,6 +22,7 @@
     <module>jgroups-raft</module>
     <module>infinispan</module>
     <module>etcd</module>
+    <module>flags</module>
   </modules>
 
   <properties>

@@ -79,7 +79,7 @@ record Jmh(Collection<RunResult> results) {
     }
 
     /** For instance {@code 1.05 (0.98-1.31) ns, 0.000 B/op}: medians of {@link OwnCost}, and the middle half of the iterations. */
-    String ownText(String method, String parameter, int value) {
+    String ownText(String method, String parameter, Object value) {
         Statistics nanos = statistics(OwnCost.NANOS, method, parameter, value);
         return String.format(
                 Locale.ROOT,
@@ -90,7 +90,7 @@ record Jmh(Collection<RunResult> results) {
                 Spread.text(statistics(OwnCost.BYTES, method, parameter, value).getPercentile(50), "%.3f"));
     }
 
-    private Statistics statistics(String name, String method, String parameter, int value) {
+    private Statistics statistics(String name, String method, String parameter, Object value) {
         return find(method, parameter, value).getSecondaryResults().get(name).getStatistics();
     }
 
@@ -102,7 +102,7 @@ record Jmh(Collection<RunResult> results) {
                 .orElse(Double.NaN);
     }
 
-    private RunResult find(String method, String parameter, int value) {
+    private RunResult find(String method, String parameter, Object value) {
         return results.stream()
                 .filter(result -> result.getParams().getBenchmark().endsWith("." + method))
                 .filter(result -> result.getParams().getParam(parameter).equals(String.valueOf(value)))

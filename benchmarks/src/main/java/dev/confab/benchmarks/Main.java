@@ -39,6 +39,7 @@ public final class Main {
         all.put("read", new Reads());
         all.put("setting", new SettingReads());
         all.put("subject", new SubjectReads());
+        all.put("flags", new FlagReads());
         all.put("heap", new EntryHeap());
         all.put("history", new HistoryReads());
         all.put("readers", new ReaderCosts());

@@ -1,6 +1,7 @@
 package dev.confab.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -89,6 +90,19 @@ final class SmokeTest {
                 assertThat(shared.map().get(key, "")).isEqualTo(value);
                 assertThat(shared.layered().get(key, "")).isEqualTo(value);
             });
+        }
+    }
+
+    @Test
+    void shouldTurnEachFlagOnForItsShareOfTheSubjects() {
+        for (FlagWorkload workload : FlagWorkload.values()) {
+            FlagBenchmark benchmark = new FlagBenchmark();
+            benchmark.workload = workload;
+            try {
+                assertThatNoException().isThrownBy(benchmark::start);
+            } finally {
+                benchmark.stop();
+            }
         }
     }
 

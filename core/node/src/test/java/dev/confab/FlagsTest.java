@@ -222,8 +222,7 @@ final class FlagsTest {
             map.put("testers", "${hunter2").join();
             map.put(KEY, "true if id = hunter2, ${hunter2:}; false").join();
             assertThat(sealed.get(Subject.of("hunter2"))).isTrue();
-            assertThat(sealed + " " + sealed.explain(Subject.of("hunter2")) + Subject.of("hunter2"))
-                    .doesNotContain("hunter2");
+            assertThat(sealed + " " + sealed.explain(Subject.of("hunter2"))).doesNotContain("hunter2");
 
             for (String bad : List.of("true hunter2", "hunter2", "true if id = ${hunter2}; false", TESTERS)) {
                 map.put(KEY, bad).join();

@@ -41,6 +41,7 @@ public final class FlagsRegistrar implements BeanDefinitionRegistryPostProcessor
     }
 
     /** Not the layers themselves, which Spring would also inject as a {@link ConfigView}. */
+    @SuppressWarnings("UnnecessaryMethodReference")
     private static Flags flags(ListableBeanFactory beans) {
         ConfabPropertySource source =
                 beans.getBeanProvider(ConfabPropertySource.class).getIfAvailable();
