@@ -804,6 +804,33 @@ paths:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/HiddenKeys'}}},
           headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/flags/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: getFlags
+      summary: The feature flags of the layers with their rules, warnings and mistakes, up to 50 at a time.
+      parameters: [{$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/namespaceName'},
+                   {name: name, in: query, schema: {type: string}, description: 'Only this flag, in any spelling.'},
+                   {name: after, in: query, schema: {type: string}}]
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Flags'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/flag-trials/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    post:
+      operationId: tryFlags
+      summary: What a subject gets from those flags, or from a draft of one. Writes nothing.
+      parameters: [{$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/namespaceName'},
+                   {name: name, in: query, schema: {type: string}, description: 'Only this flag, in any spelling.'},
+                   {name: after, in: query, schema: {type: string}}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/FlagTrial'}}}}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Flags'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/texts/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
                  {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
@@ -1395,6 +1422,33 @@ components:
       key: {type: string},
       applications: {$ref: '#/components/schemas/Texts'},
       onlyWatching: {$ref: '#/components/schemas/Texts', description: 'Those of them that watch its namespace, but have bound no bean to it. Their code may still read it.'}}}
+    Flags: {type: object, additionalProperties: false, required: [layers, unreadableLayers, flags], properties: {
+      layers: {$ref: '#/components/schemas/Texts', description: Those that were read.},
+      unreadableLayers: {$ref: '#/components/schemas/Texts'},
+      flags: {type: array, items: {$ref: '#/components/schemas/Flag'}},
+      next: {type: string}}}
+    Flag: {type: object, additionalProperties: false, required: [name, layer, check], properties: {
+      name: {type: string},
+      layer: {type: string},
+      changed: {$ref: '#/components/schemas/Authorship', description: A draft has none.},
+      temporary: {type: boolean},
+      check: {$ref: '#/components/schemas/FlagCheck'}}}
+    FlagCheck: {type: object, additionalProperties: false, required: [state, lines, warnings, missingLists], properties: {
+      state: {type: string, enum: [valid, invalid, other, unresolved, hidden, sealed],
+        description: 'Other is a text that is not meant as rules. Unresolved rules have a list that is sealed, masked or too large.'},
+      lines: {$ref: '#/components/schemas/Texts', description: 'One for each rule; the whole text if it cannot be parsed.'},
+      warnings: {$ref: '#/components/schemas/Texts'},
+      why: {type: string, description: Why it is not valid.},
+      index: {type: integer, format: int64, description: 'Of the mistake in the text, in UTF-16 units from 0.'},
+      missingLists: {$ref: '#/components/schemas/Texts'},
+      result: {type: object, additionalProperties: false, required: [value, reason, rule], description: 'In a trial of valid rules.', properties: {
+        value: {type: string},
+        reason: {type: string, enum: [everybody, condition, share, otherwise]},
+        rule: {type: integer, format: int64, description: From 1.}}}}}
+    FlagTrial: {type: object, additionalProperties: false, properties: {
+      id: {type: string},
+      labels: {type: object, additionalProperties: {$ref: '#/components/schemas/Texts'}},
+      rules: {type: string, description: 'A draft, in place of the stored rules. Needs the parameter name.'}}}
     Render: {type: object, additionalProperties: false, required: [format], properties: {
       order: {$ref: '#/components/schemas/Texts', description: These keys come first.},
       format: {type: string, enum: [properties, yaml, json]},

@@ -77,6 +77,8 @@ public final class Layers {
                     "options",
                     "text",
                     "write"),
+            "dev.confab.cli.flag",
+            Set.of("api", "flags", "json", "layers", "text", "write"),
             "dev.confab.cli.migrate",
             Set.of("api", "client", "directory", "format", "json", "layers", "state", "text"),
             "dev.confab.cli.types",

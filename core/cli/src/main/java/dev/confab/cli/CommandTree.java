@@ -5,6 +5,7 @@ import dev.confab.cli.access.LimitsCommand;
 import dev.confab.cli.access.QuotaCommand;
 import dev.confab.cli.access.TenantCommand;
 import dev.confab.cli.agent.AgentCommand;
+import dev.confab.cli.flag.FlagCommand;
 import dev.confab.cli.git.ApplyCommand;
 import dev.confab.cli.git.ExportCommand;
 import dev.confab.cli.git.PlanCommand;
@@ -29,6 +30,7 @@ import dev.confab.cli.write.PutCommand;
 import dev.confab.cli.write.RemoveCommand;
 import dev.confab.cli.write.RollbackCommand;
 import dev.confab.cli.write.SchemaCommand;
+import dev.confab.cli.write.ValueCommand;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -78,6 +80,7 @@ final class CommandTree {
         commands.put("put", PutCommand::new);
         commands.put("remove", RemoveCommand::new);
         commands.put("list", ListCommand::new);
+        commands.put("flag", FlagCommand::new);
         commands.put("rollout", RolloutCommand::new);
         commands.put("pending", PendingCommand::new);
         commands.put("schema", SchemaCommand::new);
@@ -157,7 +160,7 @@ final class CommandTree {
             if (command instanceof SealCommand) { // the argument may be the secret
                 return "an argument or option is unknown; a value is never an argument, since ps would show it";
             }
-            boolean takesValues = command instanceof PutCommand || command instanceof RolloutStartCommand;
+            boolean takesValues = command instanceof ValueCommand || command instanceof RolloutStartCommand;
             if (takesValues && !first.matches("--[a-z-]+")) { // so may this one
                 return unmatched.isUnknownOption()
                         ? "an argument that begins with - is no option; put -- before a value that begins with -"

@@ -9,6 +9,7 @@ import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.OptionMessage;
 import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.ReleasedText;
+import dev.confab.internal.write.FlagWarnings;
 import dev.confab.model.InvalidValueException;
 import dev.confab.schema.Violation;
 import java.nio.file.InvalidPathException;
@@ -35,7 +36,9 @@ public final class Failure {
     /** As {@link #message}, without the passwords of refused values. */
     public static String text(Throwable failure) {
         Problem problem = Problem.of(failure);
-        return problem.type() == Problem.Type.INVALID_VALUE ? invalid(problem, Failure::shown) : message(failure);
+        return problem.type() == Problem.Type.INVALID_VALUE
+                ? invalid(problem, Failure::shown) + adviceOnFlags(problem)
+                : message(failure);
     }
 
     /** Where the library's message tells a programmer what to call, this tells a user what to type. */
@@ -81,6 +84,16 @@ public final class Failure {
                 violation.rule(),
                 violation.expected(),
                 isWord ? came : Passwords.shown(violation.key(), came));
+    }
+
+    private static String adviceOnFlags(Problem problem) {
+        return problem.details(Problem.Invalid.class).violations().stream()
+                .map(ViolationView::toViolation)
+                .filter(violation -> FlagWarnings.looksLikeRules(violation.key(), violation.came())
+                        || (FlagWarnings.isFlag(violation.key()) && ReleasedText.HIDDEN_VALUE.is(violation.came())))
+                .findFirst()
+                .map(violation -> "\n" + Escapes.line(FlagWarnings.ofSchema(violation.namespace(), violation.key())))
+                .orElse("");
     }
 
     private static String invalid(Problem problem, UnaryOperator<Violation> reword) {

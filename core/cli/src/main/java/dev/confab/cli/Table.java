@@ -73,7 +73,8 @@ public final class Table {
                 : text.substring(0, text.offsetByCodePoints(0, max - 1)) + "…";
     }
 
-    private static int width(String cell) {
+    /** How many places of a terminal the text takes. */
+    public static int width(String cell) {
         return cell.codePoints().map(Table::width).sum();
     }
 

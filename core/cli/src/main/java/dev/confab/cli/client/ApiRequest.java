@@ -121,7 +121,10 @@ public record ApiRequest(
 
     /** Whether it may change something. */
     boolean isWrite() {
-        return !method.equals("GET") && !path.equals("/v1/searches") && !query.contains("dryRun=true");
+        return !method.equals("GET")
+                && !path.equals("/v1/searches")
+                && !path.startsWith("/v1/flag-trials/")
+                && !query.contains("dryRun=true");
     }
 
     /** Path and query. */

@@ -28,8 +28,8 @@ import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.api.plan.ClusterReader;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
-import dev.confab.internal.text.ValueSyntax;
 import dev.confab.internal.write.ClientSealing;
+import dev.confab.internal.write.FlagWarnings;
 import dev.confab.sealing.PublicSealKey;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -395,7 +395,7 @@ public final class ClusterClient implements ClusterReader {
         }
         withoutNulls(values.keySet(), values)
                 .forEach((name, value) ->
-                        ValueSyntax.warning(namespace, name, value, true).ifPresent(filter.printer(program)));
+                        FlagWarnings.orOfSyntax(namespace, name, value, true).forEach(filter.printer(program)));
         ClientSealing sealing = sealing(namespace);
         return new Outgoing(
                 withoutNulls(values.keySet(), sealing.seal(key.get(), values)),

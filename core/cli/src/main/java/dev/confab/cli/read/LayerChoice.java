@@ -23,21 +23,21 @@ import java.util.Optional;
  * @param reason the source in words
  * @param running what the nodes answered, if they were asked
  */
-record LayerChoice(List<String> layers, Source source, String reason, Optional<LayerListsView> running) {
+public record LayerChoice(List<String> layers, Source source, String reason, Optional<LayerListsView> running) {
 
     /** Their names are in the JSON. */
-    enum Source {
+    public enum Source {
         OPTION,
         APPLICATIONS,
         ASSUMED
     }
 
-    static LayerChoice given(List<String> layers) {
+    public static LayerChoice given(List<String> layers) {
         return new LayerChoice(layers, Source.OPTION, "from --layers", Optional.empty());
     }
 
     /** Takes the list of the running applications if they agree, and otherwise assumes the parents. */
-    static LayerChoice ask(ClusterClient cluster, String namespace) {
+    public static LayerChoice ask(ClusterClient cluster, String namespace) {
         try {
             return of(namespace, cluster.send(request(namespace), LayerListsView.class));
         } catch (Problem e) {
@@ -71,8 +71,15 @@ record LayerChoice(List<String> layers, Source source, String reason, Optional<L
     }
 
     /** Empty for the usual layers, so that a node of any release takes the request. */
-    List<String> parameters() {
+    public List<String> parameters() {
         return LayerList.added(layers).isEmpty() ? List.of() : layers;
+    }
+
+    /** False if a running application has reported other layers, or has some that the user may not read. */
+    public boolean isComplete() {
+        return running.stream()
+                .flatMap(answer -> answer.lists().stream())
+                .allMatch(list -> list.layers().equals(layers) && list.unreadable() == 0);
     }
 
     /** Whether those are lower layers of these, each named once. */
@@ -81,7 +88,7 @@ record LayerChoice(List<String> layers, Source source, String reason, Optional<L
     }
 
     /** Names the layers that were read, which may be fewer than these, and their source. */
-    Report addTo(Report report, List<String> read) {
+    public Report addTo(Report report, List<String> read) {
         Map<String, Object> json = Json.object(
                 "layers", read,
                 "layersFrom", source.name().toLowerCase(Locale.ROOT),

@@ -4,7 +4,7 @@ import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
-import dev.confab.internal.text.ValueSyntax;
+import dev.confab.internal.write.FlagWarnings;
 import dev.confab.model.Limit;
 import dev.confab.sealing.PublicSealKey;
 import dev.confab.sealing.SealedException;
@@ -56,7 +56,7 @@ final class Sealer {
             return refuse(key, "it begins like a sealed text, but has quotes or blanks around it, or is damaged");
         }
         sealed++;
-        ValueSyntax.warning(namespace, key, value, true).ifPresent(warn);
+        FlagWarnings.orOfSyntax(namespace, key, value, true).forEach(warn);
         return encrypt(key, value);
     }
 

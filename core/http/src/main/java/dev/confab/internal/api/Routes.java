@@ -43,6 +43,8 @@ final class Routes {
             Route.json("GET /v1/hidden-keys/{namespace}", "", BLOCKING, HiddenKeyViews::ofNamespace),
             Route.json("GET /v1/usage/{namespace}", "filter after layer", BLOCKING, EntryOperations::usage),
             Route.json("GET /v1/layer-lists/{namespace}", "", BLOCKING, LayerListOperation::lists),
+            Route.json("GET /v1/flags/{namespace}", "name after layer", BLOCKING, FlagOperations::list),
+            Route.json("POST /v1/flag-trials/{namespace}", "name after layer", QUESTION, FlagOperations::trial),
             Route.json("POST /v1/texts/{namespace}", "", QUESTION, TextOperations::render),
             Route.json("POST /v1/text-changes", "", QUESTION, TextOperations::changes),
             Route.waiting("/v1/activity", "after", Activity::new),

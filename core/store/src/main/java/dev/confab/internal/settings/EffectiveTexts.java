@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +39,15 @@ final class EffectiveTexts {
     private final Set<String> answered = new HashSet<>();
     private final Map<String, Integer> layersOfLists = new HashMap<>();
     private final SecretReads secrets;
+    private final BiConsumer<String, String> guard;
 
     EffectiveTexts(LayeredValues present) {
+        this(present, (key, text) -> {});
+    }
+
+    /** @param guard gets each key and its text before that is used, and may throw */
+    EffectiveTexts(LayeredValues present, BiConsumer<String, String> guard) {
+        this.guard = guard;
         this.present = present;
         this.secrets = new SecretReads(present);
         this.hasVariables = present.hasVariables();
@@ -180,6 +188,7 @@ final class EffectiveTexts {
         }
         String spelled = found.get(0);
         String text = Objects.requireNonNull(present.values().value(spelled));
+        guard.accept(spelled, text);
         secrets.onRead(resolved, spelled, text);
         if (spelled.equals(key)) {
             used.add(key);

@@ -1,0 +1,142 @@
+package dev.confab.cli.flag;
+
+import dev.confab.cli.RefusedException;
+import dev.confab.cli.Report;
+import dev.confab.cli.Table;
+import dev.confab.cli.WarningFilter;
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.read.LayerChoice;
+import dev.confab.cli.write.ValueCommand;
+import dev.confab.internal.api.message.FlagMessages.FlagCheck;
+import dev.confab.internal.api.message.FlagMessages.FlagPage;
+import dev.confab.internal.api.message.FlagMessages.FlagState;
+import dev.confab.internal.api.message.FlagMessages.TrialBody;
+import dev.confab.internal.flags.FlagRules;
+import dev.confab.internal.flags.FlagSyntaxException;
+import dev.confab.internal.flags.FlagText;
+import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.Passwords;
+import dev.confab.internal.text.ValueSyntax;
+import dev.confab.internal.write.FlagWarnings;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "set",
+        description = "Sets the rules of a flag as put does, unless they have a mistake.",
+        footer = {
+            "  confab flag set prod/web new-login \"true if tier = beta, staff; true for 10%%; false\"",
+            "  confab flag set prod/web new-login false --for 30m"
+        })
+public final class FlagSetCommand extends ValueCommand {
+
+    /** How much of the rules is shown on each side of a mistake. */
+    private static final int CONTEXT_CHARS = 50;
+
+    @Parameters(index = "1", paramLabel = "NAME", description = "Such as new-login, for the key flags.new-login.")
+    private String name = "";
+
+    @Parameters(index = "2", arity = "0..1", paramLabel = "RULES", description = "Separated by semicolons.")
+    private @Nullable String typed;
+
+    @Mixin
+    private LayersOption layers = new LayersOption();
+
+    @Override
+    protected void prepare() {
+        if (!FlagWarnings.isFlag(FlagText.key(name))) {
+            throw new IllegalArgumentException("the name of a flag must be like new-login, without brackets");
+        }
+    }
+
+    @Override
+    protected Report run(ClusterClient cluster) {
+        String key = FlagText.key(name);
+        String rules = text(cluster, key, typed);
+        boolean isSealed = cluster.sealKey(namespace).isPresent();
+        // As in the list of flags, a name alone does not make booleans a secret.
+        boolean mayQuote = !isSealed
+                && (rules.matches("(?is)\\s*(true|false)\\b.*")
+                        ? Passwords.masked(rules).equals(rules)
+                        : FlagWarnings.isUnmasked(key, rules));
+        FlagText parsed;
+        try {
+            parsed = FlagText.parse(rules);
+        } catch (FlagSyntaxException e) {
+            throw new IllegalArgumentException("nothing was written: the rules have a mistake "
+                    + (mayQuote ? e.getMessage() + caret(rules, e.index()) : "at character " + (e.index() + 1)));
+        }
+        List<String> warnings = new ArrayList<>(FlagWarnings.of(namespace, key, rules, isSealed));
+        checkLists(cluster, parsed, mayQuote ? rules : "").ifPresent(warnings::add);
+
+        // A node may repeat these warnings, and an older one advises to escape the placeholders.
+        Set<String> omitted = new HashSet<>(warnings);
+        ValueSyntax.warning(namespace, key, rules, isSealed).ifPresent(omitted::add);
+        return put(cluster, key, rules, new WarningFilter(omitted)).withWarnings(warnings);
+    }
+
+    /** Throws if a list is surely missing or wrong; returns a warning if that is not known. */
+    private Optional<String> checkLists(ClusterClient cluster, FlagText rules, String quotable) {
+        List<String> placeholders = new ArrayList<>();
+        var unused = FlagRules.of(name, rules, value -> value, list -> {
+            placeholders.add("${" + list.key() + (list.fallback().isPresent() ? ":}" : "}"));
+            return List.of();
+        });
+        if (placeholders.isEmpty()) {
+            return Optional.empty();
+        }
+        LayerChoice choice = layers.choose(cluster, namespace);
+        FlagPage page = tryLists(cluster, choice, placeholders).orElse(null);
+        if (page == null) {
+            return Optional.of("the lists were not checked, which needs a node of release 0.8.0 or later");
+        }
+        FlagCheck check = page.flags().get(0).check();
+        if (check.state() != FlagState.INVALID) {
+            return check.why().map(why -> "the flag's lists were not all checked, since " + why);
+        }
+        String why = Escapes.line(check.why().orElseThrow());
+        if (!page.unreadableLayers().isEmpty() || !choice.isComplete()) {
+            return Optional.of("applications reject the flag unless a layer that was not read helps: " + why);
+        }
+        int index = check.missingLists().stream()
+                .mapToInt(list -> quotable.indexOf("${" + list + "}"))
+                .max()
+                .orElse(-1);
+        throw new RefusedException("nothing was written, since applications would reject the flag: " + why
+                + (index < 0 ? "" : caret(quotable, index))
+                + "\nThe layers are " + String.join(", ", page.layers()) + "; --layers takes others");
+    }
+
+    /** Sends only the names of the lists, since the rules may be sealed. */
+    private Optional<FlagPage> tryLists(ClusterClient cluster, LayerChoice choice, List<String> placeholders) {
+        String draft = "true if id = " + String.join(", ", placeholders) + "; false";
+        return cluster.sendIfKnown(
+                ApiRequest.inNamespace("POST", "flag-trials", namespace)
+                        .withEach("layer", choice.parameters())
+                        .withText("name", name)
+                        .withBody(new TrialBody(Optional.empty(), Map.of(), Optional.of(draft))),
+                FlagPage.class);
+    }
+
+    /** Two more lines: the rules around that index, and a caret below it. */
+    private static String caret(String rules, int index) {
+        int from = Math.max(0, index - CONTEXT_CHARS);
+        int to = Math.min(rules.length(), index + CONTEXT_CHARS);
+        String before = (from > 0 ? "…" : "") + oneLine(rules.substring(from, index));
+        String after = oneLine(rules.substring(index, to)) + (to < rules.length() ? "…" : "");
+        return "\n  " + before + after + "\n  " + " ".repeat(Table.width(before)) + "^";
+    }
+
+    private static String oneLine(String text) {
+        return Escapes.line(text.replaceAll("\\s", " "));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.confab.internal.api.message;
+
+import dev.confab.internal.api.message.BrowseMessages.Authorship;
+import dev.confab.internal.json.Json;
+import dev.confab.settings.FlagReason;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Feature flags, and what a subject gets. */
+public interface FlagMessages {
+
+    /** @param layers those that were read */
+    record FlagPage(List<String> layers, List<String> unreadableLayers, List<FlagView> flags, Optional<String> next) {}
+
+    /** A draft has no {@code changed}. */
+    record FlagView(
+            String name,
+            String layer,
+            Optional<Authorship> changed,
+            @Json.Flag boolean temporary,
+            FlagCheck check) {}
+
+    /**
+     * @param lines one for each rule; the whole text if it cannot be parsed
+     * @param why the state is not {@code VALID}
+     * @param index of a mistake in the text, from 0
+     */
+    record FlagCheck(
+            FlagState state,
+            List<String> lines,
+            List<String> warnings,
+            Optional<String> why,
+            Optional<Long> index,
+            List<String> missingLists,
+            Optional<FlagAnswer> result) {}
+
+    enum FlagState {
+        VALID,
+        /** Applications reject it. */
+        INVALID,
+        /** A text that is not meant as rules. */
+        OTHER,
+        /** The rules parse, but a list is not read for the caller. */
+        UNRESOLVED,
+        HIDDEN,
+        SEALED
+    }
+
+    /** @param rule its number, from 1 */
+    record FlagAnswer(String value, FlagReason reason, long rule) {}
+
+    /** @param rules a draft, in place of the stored ones */
+    record TrialBody(Optional<String> id, Map<String, List<String>> labels, Optional<String> rules) {}
+}
