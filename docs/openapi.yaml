@@ -1434,8 +1434,8 @@ components:
       temporary: {type: boolean},
       check: {$ref: '#/components/schemas/FlagCheck'}}}
     FlagCheck: {type: object, additionalProperties: false, required: [state, lines, warnings, missingLists], properties: {
-      state: {type: string, enum: [valid, invalid, other, unresolved, hidden, sealed],
-        description: 'Other is a text that is not meant as rules. Unresolved rules have a list that is sealed, masked or too large.'},
+      state: {type: string, enum: [VALID, INVALID, OTHER, UNRESOLVED, HIDDEN, SEALED],
+        description: 'OTHER is a text that is not meant as rules. UNRESOLVED rules have a list that is sealed, masked or too large.'},
       lines: {$ref: '#/components/schemas/Texts', description: 'One for each rule; the whole text if it cannot be parsed.'},
       warnings: {$ref: '#/components/schemas/Texts'},
       why: {type: string, description: Why it is not valid.},
@@ -1443,7 +1443,7 @@ components:
       missingLists: {$ref: '#/components/schemas/Texts'},
       result: {type: object, additionalProperties: false, required: [value, reason, rule], description: 'In a trial of valid rules.', properties: {
         value: {type: string},
-        reason: {type: string, enum: [everybody, condition, share, otherwise]},
+        reason: {type: string, enum: [EVERYBODY, CONDITION, SHARE, OTHERWISE]},
         rule: {type: integer, format: int64, description: From 1.}}}}}
     FlagTrial: {type: object, additionalProperties: false, properties: {
       id: {type: string},

@@ -10,6 +10,7 @@ import { Arrival } from './views/arrival.js';
 import { Browse } from './views/browse.js';
 import { Cluster } from './views/cluster.js';
 import { Compare } from './views/compare.js';
+import { Flags } from './views/flags.js';
 import { Difference, History } from './views/history.js';
 import { Proposal } from './views/proposal.js';
 import { ClosedProposals } from './views/proposals.js';
@@ -26,6 +27,7 @@ const VIEWS = {
     browse: [Browse],
     search: [Search],
     text: [TextEditor, 'ns'],
+    flags: [Flags, 'ns'],
     draft: [Review],
     proposal: [Proposal, 'prefix', 'id'],
     proposals: [ClosedProposals],

@@ -29,6 +29,7 @@ import {
 import { keyName, value } from '../values.js';
 import { useWork } from '../work.js';
 import { DescribeButton, DescriptionEditor, description, descriptionOf } from './description.js';
+import { flagOf } from './flags.js';
 import { KeyEditor } from './key.js';
 import { LayerNotice, SURVEY_MILLIS, useLayers } from './layers.js';
 import { ListEditor, beginListEdit } from './list.js';
@@ -58,7 +59,7 @@ export function Entries({ at, hasChildren }) {
     const { missing, mustPropose } = useDraftRights([ns]);
     const drafted = draft.use().filter((change) => change.namespace === ns);
     const isDrafted = replacedBy(drafted);
-    const [editor, edit] = useEditor(ns, Boolean(layering.running?.older));
+    const [editor, edit] = useEditor(ns, layering);
     const base = page.data?.position ?? '';
     const origin = { namespace: ns, base, seen: [] };
     const needsWrite = { disabled: Boolean(missing) || !base, title: missing };
@@ -87,7 +88,12 @@ export function Entries({ at, hasChildren }) {
                 muted(withoutDescriptions(entry.rule)),
                 description(described, layer),
             ),
-            all(list ? items(data, list, entries) : shown(entry), entries.some(isDrafted) && badge('info', 'in the draft'), marks(entries)),
+            all(
+                list ? items(data, list, entries) : shown(entry),
+                entries.some(isDrafted) && badge('info', 'in the draft'),
+                marks(entries),
+                !list && flagOf(key) && muted(link('Rules and trial', 'flags', { ns, name: flagOf(key), layers: at.layers })),
+            ),
             all(
                 layer === ns ? 'here' : link(breakable(layer, '/'), 'browse', { ns: layer }),
                 entry.overrides.length > 0 && muted(breakable(`over ${entry.overrides.join(', ')}`, '/')),
@@ -154,6 +160,7 @@ export function Entries({ at, hasChildren }) {
             button('Edit as YAML', () => go('text', { ns, format: 'yaml' }), needsWrite),
             button('Edit as properties', () => go('text', { ns, format: 'properties' }), needsWrite),
             link('History', 'history', { ns }),
+            link('Flags', 'flags', { ns, layers: at.layers }),
             at.order
                 ? link('Sort by name', 'browse', { ns, filter: at.filter, layers: at.layers })
                 : link('Show the application’s order', 'browse', { ns, filter: at.filter, order: 'application', layers: at.layers }),
@@ -225,8 +232,8 @@ function rowsOf(entries, lists) {
 
 /** @typedef {import('./key.js').KeyEdit | import('./list.js').ListEdit | import('./description.js').DescriptionEdit} Edit */
 
-/** Returns the open dialog, and a function that opens one. @param {string} ns @param {boolean} hasOlderNodes @returns {[Children, (edit: Edit) => void]} */
-function useEditor(ns, hasOlderNodes) {
+/** Returns the open dialog, and a function that opens one. @param {string} ns @param {import('./layers.js').Layers} layering @returns {[Children, (edit: Edit) => void]} */
+function useEditor(ns, { layer, running }) {
     const [opened, open] = useState(/** @type {Edit | null} */ (null));
     const [edit, onChange] = useWork(address('browse', { ns }), `an edit in ${ns}`, opened);
     const onClose = () => {
@@ -237,9 +244,9 @@ function useEditor(ns, hasOlderNodes) {
     /** @param {Edit} edit */
     function dialog(edit) {
         if ('described' in edit) {
-            return h(DescriptionEditor, { ...props, edit, hasOlderNodes });
+            return h(DescriptionEditor, { ...props, edit, hasOlderNodes: Boolean(running?.older) });
         }
-        return 'items' in edit ? h(ListEditor, { ...props, edit }) : h(KeyEditor, { ...props, edit });
+        return 'items' in edit ? h(ListEditor, { ...props, edit }) : h(KeyEditor, { ...props, edit, layer });
     }
     return [edit && dialog(edit), (next) => open((old) => old ?? next)];
 }

@@ -6,20 +6,23 @@ import { addToDraft } from '../draft.js';
 import { Dialog, button, field, muted, note, row } from '../ui.js';
 import { ENTER_HINT, isHidden, isOneLine, isSealed, valueArea } from '../values.js';
 import { description } from './description.js';
+import { DraftTrial, flagOf } from './flags.js';
 
 /**
  * @typedef {{namespace: string, base: string, seen: import('../draft.js').Change[]}} Origin
  * @typedef {Origin & {entry?: Api['Entry'], key: string, text?: string, isEscaped?: boolean, description?: Api['Description']}} KeyEdit
  */
 
-/** @param {{edit: KeyEdit, isTyped: boolean, onChange: (edit: KeyEdit) => void, onClose: () => void}} props */
-export function KeyEditor({ edit, isTyped, onChange, onClose }) {
+/** @param {{edit: KeyEdit, layer?: string[], isTyped: boolean, onChange: (edit: KeyEdit) => void, onClose: () => void}} props */
+export function KeyEditor({ edit, layer, isTyped, onChange, onClose }) {
     const { entry, key } = edit;
     const isPartial = Boolean(entry && (entry.cut || isHidden(entry.value) || isSealed(entry.value)));
     const drafted = edit.seen[0]?.value ?? undefined;
     const [whole, setWhole] = useState(isPartial || edit.seen[0]?.mask ? undefined : (drafted ?? entry?.value ?? ''));
     const [error, setError] = useState('');
     const text = edit.text ?? whole ?? '';
+    const stored = edit.isEscaped ? text.split('${').join('$${') : text;
+    const flag = flagOf(key.trim());
     const [isFree, setFree] = useState(false);
     const choices = isFree || whole === undefined ? [] : choicesOf(entry?.rule);
     /** @param {string} typed */
@@ -42,8 +45,7 @@ export function KeyEditor({ edit, isTyped, onChange, onClose }) {
             action: 'Add to the draft',
             isTyped,
             onClose,
-            onSubmit: () =>
-                addToDraft(edit, [{ key: entry?.key ?? key.trim(), value: edit.isEscaped ? text.split('${').join('$${') : text }]),
+            onSubmit: () => addToDraft(edit, [{ key: entry?.key ?? key.trim(), value: stored }]),
         },
         !entry && field('Key', { required: true, value: key, onInput: (event) => onChange({ ...edit, key: event.currentTarget.value }) }),
         choices.length > 0
@@ -63,6 +65,7 @@ export function KeyEditor({ edit, isTyped, onChange, onClose }) {
                 }),
                 'It has no placeholder: store each ${ as $${',
             ),
+        flag && text && h(DraftTrial, { ns: edit.namespace, layer, name: flag, text: stored }),
         muted(withoutDescriptions(entry?.rule)),
         description(edit.description, edit.namespace),
         entry &&

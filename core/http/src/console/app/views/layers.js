@@ -51,8 +51,8 @@ export function useLayers({ ns, layers: chosen }) {
 /** @param {Api['LayerList']} list */
 const applicationsOf = ({ applications }) => names(applications) || 'a running application';
 
-/** Names the layers and their source, and what may give an application other values. @param {{at: Record<string, string>, shown: Layers}} props */
-export function LayerNotice({ at, shown: { layers, layer, source, running } }) {
+/** Names the layers and their source, and what may give an application other values. @param {{at: Record<string, string>, shown: Layers, view?: string}} props */
+export function LayerNotice({ at, shown: { layers, layer, source, running }, view = 'browse' }) {
     const { lists = [], silent = 0, older = 0 } = running ?? {};
     const matching = lists.filter((list) => list.layers.join() === layers.join());
     const reporters = matching.map(applicationsOf).join(', ');
@@ -60,9 +60,9 @@ export function LayerNotice({ at, shown: { layers, layer, source, running } }) {
     /** @param {string[]} [chosen] */
     const place = (chosen) => ({ ns: at.ns, filter: at.filter, order: at.order, layers: chosen?.join() });
     /** @param {Api['LayerList']} list */
-    const offer = (list) => h('div', null, link(applicationsOf(list), 'browse', place(list.layers)), `: ${list.layers.join(', ')}`);
+    const offer = (list) => h('div', null, link(applicationsOf(list), view, place(list.layers)), `: ${list.layers.join(', ')}`);
     const reasons = {
-        chosen: all(`Chosen by you${reporters && `, as reported by ${reporters}`}. `, link('Undo the choice', 'browse', place())),
+        chosen: all(`Chosen by you${reporters && `, as reported by ${reporters}`}. `, link('Undo the choice', view, place())),
         reported: `As reported by ${reporters}.`,
         asking: 'Assumed, until the applications have answered.',
         failed: 'Assumed: the applications could not be asked.',

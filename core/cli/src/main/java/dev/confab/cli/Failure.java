@@ -90,7 +90,9 @@ public final class Failure {
         return problem.details(Problem.Invalid.class).violations().stream()
                 .map(ViolationView::toViolation)
                 .filter(violation -> FlagWarnings.looksLikeRules(violation.key(), violation.came())
-                        || (FlagWarnings.isFlag(violation.key()) && ReleasedText.HIDDEN_VALUE.is(violation.came())))
+                        || (FlagWarnings.isFlag(violation.key())
+                                && violation.rule().contains("type=boolean")
+                                && ReleasedText.HIDDEN_VALUE.is(violation.came())))
                 .findFirst()
                 .map(violation -> "\n" + Escapes.line(FlagWarnings.ofSchema(violation.namespace(), violation.key())))
                 .orElse("");

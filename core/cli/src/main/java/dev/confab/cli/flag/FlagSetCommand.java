@@ -12,7 +12,6 @@ import dev.confab.internal.api.message.FlagMessages.FlagCheck;
 import dev.confab.internal.api.message.FlagMessages.FlagPage;
 import dev.confab.internal.api.message.FlagMessages.FlagState;
 import dev.confab.internal.api.message.FlagMessages.TrialBody;
-import dev.confab.internal.flags.FlagRules;
 import dev.confab.internal.flags.FlagSyntaxException;
 import dev.confab.internal.flags.FlagText;
 import dev.confab.internal.text.Escapes;
@@ -86,11 +85,9 @@ public final class FlagSetCommand extends ValueCommand {
 
     /** Throws if a list is surely missing or wrong; returns a warning if that is not known. */
     private Optional<String> checkLists(ClusterClient cluster, FlagText rules, String quotable) {
-        List<String> placeholders = new ArrayList<>();
-        var unused = FlagRules.of(name, rules, value -> value, list -> {
-            placeholders.add("${" + list.key() + (list.fallback().isPresent() ? ":}" : "}"));
-            return List.of();
-        });
+        List<String> placeholders = rules.placeholders().stream()
+                .map(list -> "${" + list.key() + (list.fallback().isPresent() ? ":}" : "}"))
+                .toList();
         if (placeholders.isEmpty()) {
             return Optional.empty();
         }

@@ -15,8 +15,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks the flags of one request, and tries its subject. No sealed or masked text of a list is ever used, since the answer would confirm a
@@ -122,38 +124,48 @@ final class FlagChecker {
 
     private FlagCheck resolve(String key, FlagText text, List<String> ofSchema) {
         List<String> missing = new ArrayList<>();
-        List<RuntimeException> failures = new ArrayList<>();
-        FlagRules<String> rules = FlagRules.of(name(key), text, value -> value, list -> {
+        List<String> faults = new ArrayList<>();
+        List<String> unresolved = new ArrayList<>();
+        for (Placeholder list : text.placeholders()) {
             try {
-                return knownLists.computeIfAbsent(list, this::itemsOfSubject);
-            } catch (IllegalArgumentException | UnresolvedException e) {
-                failures.add(e instanceof UnresolvedException ? failures.size() : 0, e);
-                if (lists.isMissing(list)) {
+                if (!knownLists.containsKey(list) && !read(list)) {
                     missing.add(list.key());
+                    faults.add("its list " + list.key() + " has no value; set that key, or write ${" + list.key()
+                            + ":} for a list that may be missing");
                 }
-                return List.of();
+            } catch (IllegalArgumentException e) {
+                faults.add(String.valueOf(e.getMessage()));
+            } catch (UnresolvedException e) {
+                unresolved.add(String.valueOf(e.getMessage()));
             }
-        });
-        Optional<RuntimeException> worst = failures.stream().findFirst();
-        List<String> warnings = new ArrayList<>(text.warnings());
-        warnings.addAll(ofSchema);
+        }
+        Optional<String> why =
+                Stream.concat(faults.stream(), unresolved.stream()).findFirst();
         return new FlagCheck(
-                worst.map(e -> e instanceof UnresolvedException ? FlagState.UNRESOLVED : FlagState.INVALID)
-                        .orElse(FlagState.VALID),
+                why.isEmpty() ? FlagState.VALID : faults.isEmpty() ? FlagState.UNRESOLVED : FlagState.INVALID,
                 text.lines(),
-                warnings,
-                worst.map(Throwable::getMessage),
+                Stream.concat(text.warnings().stream(), ofSchema.stream()).toList(),
+                why,
                 Optional.empty(),
                 missing,
-                subject.filter(any -> worst.isEmpty())
-                        .map(tried -> rules.match(tried.texts()))
-                        .map(match -> new FlagAnswer(match.value(), match.reason(), match.rule())));
+                subject.filter(any -> why.isEmpty()).map(tried -> answer(key, text, tried)));
     }
 
-    private List<String> itemsOfSubject(Placeholder list) {
+    private FlagAnswer answer(String key, FlagText text, TrialSubject tried) {
+        FlagRules.Match<String> match = FlagRules.of(
+                        name(key), text, value -> value, list -> Objects.requireNonNull(knownLists.get(list)))
+                .match(tried.texts());
+        return new FlagAnswer(match.value(), match.reason(), match.rule());
+    }
+
+    /** Keeps only the items that the subject has. Returns false if the list is missing. */
+    private boolean read(Placeholder list) {
         work += LIST_WORK;
         Set<String> wanted = subject.map(TrialSubject::values).orElse(Set.of());
-        return lists.items(list).stream().filter(wanted::contains).distinct().toList();
+        lists.items(list)
+                .ifPresent(items -> knownLists.put(
+                        list, items.stream().filter(wanted::contains).distinct().toList()));
+        return knownLists.containsKey(list);
     }
 
     private void guard(String key, String text) {

@@ -111,6 +111,8 @@ final class ServedCluster implements AutoCloseable {
                 GET namespaces?contents=true&in=NS&after=a
                 GET namespaces/NS
                 GET entries/NS?masked=true&reveal=a
+                GET flags/NS
+                POST flag-trials/NS?name=a {'id':'u','labels':{'b':['c']},'rules':'true if b = c; false'}
                 GET usage/NS?filter=a
                 GET layer-lists/NS
                 PUT descriptions/NS?key=a {'text':'What it is for'}

@@ -2,6 +2,7 @@ package dev.confab.internal.flags;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The parsed rules of a flag, before their values are decoded and their lists are read. Immutable. */
 public final class FlagText {
@@ -42,6 +43,16 @@ public final class FlagText {
         return rules.stream()
                 .flatMap(rule -> rule.shares().stream())
                 .map(share -> share.value().text())
+                .toList();
+    }
+
+    /** The lists that the rules name, each once. */
+    public List<Placeholder> placeholders() {
+        return rules.stream()
+                .flatMap(rule -> rule.conditions().stream())
+                .flatMap(condition ->
+                        condition instanceof Condition.Among among ? among.items().lists().stream() : Stream.empty())
+                .distinct()
                 .toList();
     }
 

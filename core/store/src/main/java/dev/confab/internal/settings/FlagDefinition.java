@@ -69,7 +69,7 @@ record FlagDefinition<T>(String flag, TypeDecoder<T> type) implements SettingDef
     }
 
     /** Reads a list as a setting would, in either form. */
-    static List<String> items(Placeholder list, EffectiveTexts texts) {
+    private static List<String> items(Placeholder list, EffectiveTexts texts) {
         String key = list.key();
         Resolution<List<String>> items = KeyDefinition.makeOfParts(key, LIST.part(), texts);
         if (items instanceof Resolution.Made<List<String>> made) {
