@@ -11,6 +11,7 @@ import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.ReleasedText;
 import dev.confab.internal.write.FlagWarnings;
 import dev.confab.model.InvalidValueException;
+import dev.confab.schema.ValueKind;
 import dev.confab.schema.Violation;
 import java.nio.file.InvalidPathException;
 import java.util.function.UnaryOperator;
@@ -89,13 +90,17 @@ public final class Failure {
     private static String adviceOnFlags(Problem problem) {
         return problem.details(Problem.Invalid.class).violations().stream()
                 .map(ViolationView::toViolation)
-                .filter(violation -> FlagWarnings.looksLikeRules(violation.key(), violation.came())
-                        || (FlagWarnings.isFlag(violation.key())
-                                && violation.rule().contains("type=boolean")
-                                && ReleasedText.HIDDEN_VALUE.is(violation.came())))
+                .filter(Failure::mayBeOfRules)
                 .findFirst()
                 .map(violation -> "\n" + Escapes.line(FlagWarnings.ofSchema(violation.namespace(), violation.key())))
                 .orElse("");
+    }
+
+    /** The value is in quotes, or hidden. */
+    private static boolean mayBeOfRules(Violation violation) {
+        return ReleasedText.HIDDEN_VALUE.is(violation.came())
+                ? FlagWarnings.isFlag(violation.key()) && violation.expected().equals(ValueKind.BOOLEAN.expected())
+                : FlagWarnings.looksLikeRules(violation.key(), violation.came().replaceAll("^\"|\"$", ""));
     }
 
     private static String invalid(Problem problem, UnaryOperator<Violation> reword) {
