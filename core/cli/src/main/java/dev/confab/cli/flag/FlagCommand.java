@@ -98,7 +98,7 @@ public final class FlagCommand extends ClusterCommand {
                 .withEach("layer", choice.parameters())
                 .withText("name", name)
                 .with("after", after);
-        return cluster.sendIfKnown(request, FlagPage.class)
+        return cluster.find(request, FlagPage.class)
                 .orElseThrow(
                         () -> new RefusedException(
                                 "listing and trying flags needs a node of release 0.8.0 or later; use the URL of one, or --seeds"));

@@ -116,7 +116,7 @@ public final class FlagSetCommand extends ValueCommand {
     /** Sends only the names of the lists, since the rules may be sealed. */
     private Optional<FlagPage> tryLists(ClusterClient cluster, LayerChoice choice, List<String> placeholders) {
         String draft = "true if id = " + String.join(", ", placeholders) + "; false";
-        return cluster.sendIfKnown(
+        return cluster.find(
                 ApiRequest.inNamespace("POST", "flag-trials", namespace)
                         .withEach("layer", choice.parameters())
                         .withText("name", name)

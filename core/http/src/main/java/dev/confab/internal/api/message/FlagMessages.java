@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Feature flags, and what a subject gets. */
 public interface FlagMessages {
 
-    /** @param layers those that were read */
+    /** Its {@code layers} are those that were read. */
     record FlagPage(List<String> layers, List<String> unreadableLayers, List<FlagView> flags, Optional<String> next) {}
 
     /** A draft has no {@code changed}. */
@@ -22,6 +22,8 @@ public interface FlagMessages {
             FlagCheck check) {}
 
     /**
+     * What the node makes of a text.
+     *
      * @param lines one for each rule; the whole text if it cannot be parsed
      * @param why the state is not {@code VALID}
      * @param index of a mistake in the text, from 0
@@ -47,9 +49,9 @@ public interface FlagMessages {
         SEALED
     }
 
-    /** @param rule its number, from 1 */
+    /** Rules are numbered from 1. */
     record FlagAnswer(String value, FlagReason reason, long rule) {}
 
-    /** @param rules a draft, in place of the stored ones */
+    /** A subject, and perhaps a draft in place of the stored rules. */
     record TrialBody(Optional<String> id, Map<String, List<String>> labels, Optional<String> rules) {}
 }
