@@ -57,6 +57,7 @@
     <micrometer.version>1.16.10</micrometer.version>
     <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <objenesis.version>3.6</objenesis.version>
+    <openfeature.version>1.22.0</openfeature.version>
     <picocli.version>4.7.7</picocli.version>
     <quarkus.version>3.33.2</quarkus.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -387,6 +388,11 @@
         <groupId>org.springframework</groupId>
         <artifactId>spring-test</artifactId>
         <version>${spring-framework.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.openfeature</groupId>
+        <artifactId>sdk</artifactId>
+        <version>${openfeature.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>

@@ -16,15 +16,14 @@ module dev.confab {
     // The engine's Guava and Objenesis.
     requires java.logging;
     requires jdk.unsupported;
-
     requires static com.nimbusds.jose.jwt;
     requires static dev.harrel.jsonschema;
+    requires static dev.openfeature.sdk;
     requires static micrometer.core;
     requires static org.bouncycastle.provider;
     requires static org.snakeyaml.engine;
     requires static software.amazon.awssdk.services.s3;
     requires static tools.jackson.core;
-
     requires static java.desktop;
     requires static spring.aop;
     requires static spring.beans;
@@ -44,6 +43,7 @@ module dev.confab {
     exports dev.confab.http;
     exports dev.confab.metrics;
     exports dev.confab.model;
+    exports dev.confab.openfeature;
     exports dev.confab.replica;
     exports dev.confab.rollout;
     exports dev.confab.runtime;
@@ -55,13 +55,42 @@ module dev.confab {
     exports dev.confab.watch;
 
     uses dev.confab.internal.frontend.FrontEnds;
-    provides dev.confab.internal.frontend.FrontEnds with dev.confab.internal.servers.HttpFrontEnds;
 
-    opens dev.confab.spring to spring.beans, spring.boot, spring.context, spring.core;
-    opens dev.confab.internal.spring.actuator to spring.beans, spring.boot, spring.context, spring.core;
-    opens dev.confab.internal.spring.rebind to spring.beans, spring.boot, spring.context, spring.core;
-    opens dev.confab.internal.spring.source to spring.beans, spring.boot, spring.context, spring.core;
-    opens dev.confab.internal.spring.start to spring.beans, spring.boot, spring.context, spring.core;
-    opens dev.confab.internal.spring.update to spring.beans, spring.boot, spring.context, spring.core;
-    opens dev.confab.internal.options to spring.beans, spring.boot, spring.core;
+    provides dev.confab.internal.frontend.FrontEnds with
+            dev.confab.internal.servers.HttpFrontEnds;
+
+    opens dev.confab.spring to
+            spring.beans,
+            spring.boot,
+            spring.context,
+            spring.core;
+    opens dev.confab.internal.spring.actuator to
+            spring.beans,
+            spring.boot,
+            spring.context,
+            spring.core;
+    opens dev.confab.internal.spring.rebind to
+            spring.beans,
+            spring.boot,
+            spring.context,
+            spring.core;
+    opens dev.confab.internal.spring.source to
+            spring.beans,
+            spring.boot,
+            spring.context,
+            spring.core;
+    opens dev.confab.internal.spring.start to
+            spring.beans,
+            spring.boot,
+            spring.context,
+            spring.core;
+    opens dev.confab.internal.spring.update to
+            spring.beans,
+            spring.boot,
+            spring.context,
+            spring.core;
+    opens dev.confab.internal.options to
+            spring.beans,
+            spring.boot,
+            spring.core;
 }

@@ -1,6 +1,7 @@
 package dev.confab;
 
 import dev.confab.internal.node.Instance;
+import dev.confab.internal.node.ViewAccess;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.settings.Binder;
 import dev.confab.internal.state.SystemNamespaces;
@@ -27,6 +28,11 @@ import java.util.SortedMap;
  * listeners give the sealed text.
  */
 public abstract sealed class ConfigView implements Flags permits ConfigMap, LayeredMap {
+
+    static {
+        ViewAccess.VIEW.register(
+                view -> new ViewAccess.Parts(((ConfigView) view).instance, ((ConfigView) view).layers));
+    }
 
     final Instance instance;
     final Layers layers;

@@ -24,6 +24,7 @@ public final class Layers {
             "dev.confab.http",
             "dev.confab.metrics",
             "dev.confab.model",
+            "dev.confab.openfeature",
             "dev.confab.replica",
             "dev.confab.rollout",
             "dev.confab.runtime",

@@ -84,6 +84,11 @@ public final class LayeredViews implements ReplicaObserver {
         observers.add(new Progress(observer, new LinkedHashMap<>()));
     }
 
+    /** Removes an observer; it may still hear of a step that has begun. */
+    public void remove(Observer observer) {
+        observers.removeIf(each -> each.observer().equals(observer));
+    }
+
     /**
      * Returns the view of those layers, the same for equal ones while somebody refers to it. Building it takes time in proportion
      * to the keys of all layers.

@@ -1,0 +1,92 @@
+package dev.confab.internal.settings;
+
+import dev.confab.internal.flags.FlagText;
+import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.replica.LayeredView;
+import dev.confab.internal.state.KeyGroups;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds out which flags of some layers have other rules or lists than before, whether anybody reads them or not. It is neither a
+ * setting nor a listener, since these would make all flags count as read. One thread at a time; never the node loop.
+ */
+public final class FlagChanges {
+
+    private final SettingHub hub;
+    private final LayeredView view;
+    private Map<String, Inputs> byKey;
+
+    /** The keys that a flag depends on, and the texts that were there. */
+    private record Inputs(Resolution.Asked asked, Map<String, String> texts) {
+
+        static Inputs of(String key, LayeredValues values) {
+            FlagDefinition<String> definition = new FlagDefinition<>(nameOf(key), TypeDecoder.of(String.class));
+            Resolution.Asked asked = ResolvedValue.once(definition, values).asked();
+            return new Inputs(asked, textsAt(asked, values));
+        }
+
+        /** Does not parse the rules. */
+        boolean isCurrent(LayeredValues values) {
+            return texts.equals(textsAt(asked, values));
+        }
+
+        private static Map<String, String> textsAt(Resolution.Asked asked, LayeredValues values) {
+            EffectiveTexts all = new EffectiveTexts(values);
+            Map<String, String> texts = new HashMap<>();
+            Stream.concat(
+                            asked.keys().stream().map(all::spellings),
+                            asked.prefixes().stream().map(KeyNames::prefix).map(all::below))
+                    .flatMap(List::stream)
+                    .forEach(key -> texts.put(key, String.valueOf(values.value(key))));
+            return texts;
+        }
+    }
+
+    /** Begins with the present values. */
+    public FlagChanges(SettingHub hub, LayeredView view) {
+        this.hub = hub;
+        this.view = view;
+        this.byKey = inputs(view.present(), Map.of());
+    }
+
+    /** Returns the sorted names of the flags that came, went or changed since the last call, once the bound ones show that. */
+    public List<String> take() {
+        Map<String, Inputs> before = byKey;
+        Map<String, Inputs> now = inputs(view.present(), before);
+        SortedSet<String> keys = Stream.concat(before.keySet().stream(), now.keySet().stream())
+                .filter(key -> before.get(key) == null || !before.get(key).equals(now.get(key)))
+                .collect(Collectors.toCollection(TreeSet::new));
+        awaitBoundFlags(keys);
+        byKey = now;
+        return keys.stream().map(FlagChanges::nameOf).toList();
+    }
+
+    private void awaitBoundFlags(Set<String> keys) {
+        hub.bindingIndex().in(view, keys).stream()
+                .filter(binding -> binding.recipe() instanceof FlagDefinition<?>)
+                .forEach(Binding::followAndWait);
+    }
+
+    private static Map<String, Inputs> inputs(LayeredValues values, Map<String, Inputs> before) {
+        Map<String, Inputs> inputs = new HashMap<>();
+        values.values().keysLike(KeyGroups.uniform(FlagText.PREFIX)).values().stream()
+                .flatMap(List::stream)
+                .filter(key -> !nameOf(key).isBlank() && !nameOf(key).startsWith(FlagText.PREFIX))
+                .forEach(key -> {
+                    Inputs known = before.get(key);
+                    inputs.put(key, known != null && known.isCurrent(values) ? known : Inputs.of(key, values));
+                });
+        return inputs;
+    }
+
+    private static String nameOf(String key) {
+        return key.substring(key.indexOf('.') + 1);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.confab.internal.settings;
+
+import dev.confab.internal.flags.FlagText;
+import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.replica.LayeredView;
+import dev.confab.internal.state.KeyGroups;
+import dev.confab.settings.Flag;
+import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds flags for callers that give a name and a type with each read. It binds a {@link Flag} only if there are rules of that type, so an
+ * unknown name or a wrong type causes neither usage nor a rejection. It holds at most one entry for each flag that exists and each type.
+ * Thread-safe.
+ */
+public final class FlagLookup {
+
+    private final SettingHub hub;
+    private final LayeredView view;
+    private final Map<Key, Result<?>> results = new ConcurrentHashMap<>();
+
+    /** Why there is no flag to read. */
+    public enum Problem {
+        MISSING,
+        WRONG_TYPE,
+        BAD_RULES
+    }
+
+    /** What a lookup gives. */
+    public sealed interface Result<T> {}
+
+    public record Found<T>(Flag<T> flag) implements Result<T> {}
+
+    /** @param values for which this holds; kept so that long rules are not parsed again at each read */
+    public record Failed<T>(Problem problem, String reason, WeakReference<LayeredValues> values) implements Result<T> {}
+
+    private record Key(String uniform, Class<?> type) {}
+
+    public FlagLookup(SettingHub hub, LayeredView view) {
+        this.hub = hub;
+        this.view = view;
+    }
+
+    /**
+     * @param unset what a found flag gives if its key is removed
+     * @throws dev.confab.sealing.SealedException if its rules cannot be decrypted
+     */
+    public <T> Result<T> find(String name, Class<T> type, T unset) {
+        Key key = new Key(KeyGroups.uniform(FlagText.PREFIX + name), type);
+        LayeredValues values = view.present();
+        @SuppressWarnings("unchecked") // the key has the type
+        Result<T> known = (Result<T>) results.get(key);
+        if (known instanceof Found<T>
+                || (known instanceof Failed<T> failed && failed.values().refersTo(values))) {
+            return known;
+        }
+        if (!exists(name)) {
+            return new Failed<>(Problem.MISSING, "", new WeakReference<>(values));
+        }
+        return keep(key, bindIfFitting(name, type, unset, values));
+    }
+
+    /** Whether a layer or a rollout has that flag's key, with whatever text. */
+    public boolean exists(String name) {
+        return !name.isBlank() && !name.startsWith(FlagText.PREFIX) && hasKey(FlagText.key(name), view.present());
+    }
+
+    private <T> Result<T> bindIfFitting(String name, Class<T> type, T unset, LayeredValues values) {
+        List<ResolvedValue<?>> typed = resolve(name, type, values);
+        if (isAnyMade(typed) || typed.get(0).unreadable() != null) {
+            return new Found<>(hub.flag(view.layers(), name, type, unset));
+        }
+        List<ResolvedValue<?>> untyped = resolve(name, String.class, values);
+        return isAnyMade(untyped)
+                ? new Failed<>(Problem.WRONG_TYPE, firstReason(typed), new WeakReference<>(values))
+                : new Failed<>(Problem.BAD_RULES, firstReason(untyped), new WeakReference<>(values));
+    }
+
+    /** If another thread has bound the flag meanwhile, that one counts. */
+    private <T> Result<T> keep(Key key, Result<T> made) {
+        @SuppressWarnings("unchecked") // the key has the type
+        Result<T> kept = (Result<T>) results.merge(key, made, (old, next) -> old instanceof Found<?> ? old : next);
+        if (kept != made) {
+            close(made);
+        }
+        return kept;
+    }
+
+    /** Closes the flags whose keys were removed, so that they no longer count as read. */
+    public void closeRemoved() {
+        LayeredValues values = view.present();
+        results.forEach((key, result) -> {
+            if (!hasKey(key.uniform(), values) && results.remove(key, result)) {
+                close(result);
+            }
+        });
+    }
+
+    /** Closes all flags. Later lookups bind them again. */
+    public void closeAll() {
+        results.forEach((key, result) -> {
+            if (results.remove(key, result)) {
+                close(result);
+            }
+        });
+    }
+
+    private static void close(Result<?> result) {
+        if (result instanceof Found<?> found) {
+            found.flag().close();
+        }
+    }
+
+    private static boolean hasKey(String key, LayeredValues values) {
+        return variants(values)
+                .anyMatch(each -> !new EffectiveTexts(each).spellings(key).isEmpty());
+    }
+
+    private static List<ResolvedValue<?>> resolve(String name, Class<?> type, LayeredValues values) {
+        FlagDefinition<?> definition = new FlagDefinition<>(name, TypeDecoder.of(type));
+        return variants(values)
+                .<ResolvedValue<?>>map(each -> ResolvedValue.of(definition, each, true))
+                .toList();
+    }
+
+    /** During a rollout, a flag may have its only good rules with the candidates, or without them. */
+    private static Stream<LayeredValues> variants(LayeredValues values) {
+        Stream<LayeredValues> forRequests = values.state().candidates().stream()
+                .filter(candidates -> !candidates.isForNode())
+                .map(values::forRequest);
+        return Stream.concat(Stream.of(values, values.stable()), forRequests).distinct();
+    }
+
+    private static boolean isAnyMade(List<ResolvedValue<?>> resolved) {
+        return resolved.stream().anyMatch(each -> each.attempt() instanceof Resolution.Made<?>);
+    }
+
+    private static String firstReason(List<ResolvedValue<?>> resolved) {
+        return resolved.stream()
+                .flatMap(each -> each.refused().stream())
+                .map(refused -> refused.fault().reason())
+                .findFirst()
+                .orElse("it has no rules");
+    }
+}
