@@ -10,6 +10,7 @@ import dev.confab.ConfabOptions;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.http.HttpApi;
 import dev.confab.openfeature.ConfabProvider;
+import dev.confab.spring.OpenFeatureConfiguration;
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.MutableContext;
 import dev.openfeature.sdk.OpenFeatureAPI;
@@ -28,6 +29,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 @Tag("slow")
 final class OpenFeatureExamplesTest {
@@ -35,12 +37,13 @@ final class OpenFeatureExamplesTest {
     private static final String RULES = "true if tier = beta; false";
 
     @Configuration(proxyBeanMethods = false)
+    @Import(OpenFeatureConfiguration.class)
     static class Features {
 
         @Bean(destroyMethod = "shutdown")
-        OpenFeatureAPI openFeature(Confab confab) {
+        OpenFeatureAPI openFeature(ConfabProvider provider) {
             OpenFeatureAPI api = OpenFeatureAPI.createIsolated(); // one for each application context
-            api.setProviderAndWait(new ConfabProvider(confab.layered("prod", "web")));
+            api.setProviderAndWait(provider);
             return api;
         }
 

@@ -8,7 +8,6 @@ import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.settings.FlagLookup;
 import dev.confab.settings.FlagReason;
 import dev.confab.settings.FlagResult;
-import dev.confab.settings.Flags;
 import dev.openfeature.sdk.ErrorCode;
 import dev.openfeature.sdk.EvaluationContext;
 import dev.openfeature.sdk.EventProvider;
@@ -37,20 +36,13 @@ public final class ConfabProvider extends EventProvider {
     private final Duration initializeMax;
     private volatile @Nullable ProviderEvents events; // written with the lock; null unless initialized
 
-    /**
-     * @param flags a map or a layered map, or the bean that Spring or Quarkus injects
-     * @throws IllegalArgumentException for others, such as those of {@link Flags#of}
-     */
-    public ConfabProvider(Flags flags) {
+    /** Reads the flags of that map or layered map. */
+    public ConfabProvider(ConfigView flags) {
         this(flags, INITIALIZE_MAX);
     }
 
-    ConfabProvider(Flags flags, Duration initializeMax) {
-        if (!(Objects.requireNonNull(flags, "flags") instanceof ConfigView)) {
-            throw new IllegalArgumentException("expected the flags of a node or a client, but found "
-                    + flags.getClass().getName() + "; in a test, use Confab.startInMemory().map(namespace)");
-        }
-        ViewAccess.Parts parts = ViewAccess.VIEW.get().of(flags);
+    ConfabProvider(ConfigView flags, Duration initializeMax) {
+        ViewAccess.Parts parts = ViewAccess.VIEW.get().of(Objects.requireNonNull(flags, "flags"));
         this.instance = parts.instance();
         this.view = instance.reads().views().of(parts.layers());
         this.lookup = new FlagLookup(instance.reads().settings(), view);

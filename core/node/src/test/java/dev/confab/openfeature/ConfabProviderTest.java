@@ -2,7 +2,6 @@ package dev.confab.openfeature;
 
 import static dev.confab.testing.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
@@ -11,7 +10,6 @@ import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
 import dev.confab.rollout.Usage;
 import dev.confab.settings.Flag;
-import dev.confab.settings.Flags;
 import dev.confab.settings.Rejection;
 import dev.confab.settings.Subject;
 import dev.openfeature.sdk.Client;
@@ -234,13 +232,6 @@ final class ConfabProviderTest {
         provider.initialize(null);
         put("flags.login", "false");
         assertThat(nextChange()).containsExactly("login");
-    }
-
-    @Test
-    void shouldRefuseFlagsWithoutANode() {
-        assertThatThrownBy(() -> new ConfabProvider(Flags.of(Map.of())))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("startInMemory");
     }
 
     private void put(String key, String value) {

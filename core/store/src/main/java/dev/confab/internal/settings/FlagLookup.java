@@ -34,7 +34,7 @@ public final class FlagLookup {
 
     public record Found<T>(Flag<T> flag) implements Result<T> {}
 
-    /** @param values for which this holds; kept so that long rules are not parsed again at each read */
+    /** Holds only for those values. It is kept so that long rules are not parsed again at each read. */
     public record Failed<T>(Problem problem, String reason, WeakReference<LayeredValues> values) implements Result<T> {}
 
     private record Key(String uniform, Class<?> type) {}
@@ -45,6 +45,8 @@ public final class FlagLookup {
     }
 
     /**
+     * Returns the flag, or why there is none.
+     *
      * @param unset what a found flag gives if its key is removed
      * @throws dev.confab.sealing.SealedException if its rules cannot be decrypted
      */
@@ -83,7 +85,7 @@ public final class FlagLookup {
     private <T> Result<T> keep(Key key, Result<T> made) {
         @SuppressWarnings("unchecked") // the key has the type
         Result<T> kept = (Result<T>) results.merge(key, made, (old, next) -> old instanceof Found<?> ? old : next);
-        if (kept != made) {
+        if (!kept.equals(made)) {
             close(made);
         }
         return kept;
