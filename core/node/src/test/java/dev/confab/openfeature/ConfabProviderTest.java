@@ -167,7 +167,10 @@ final class ConfabProviderTest {
 
         assertThat(client.getBooleanDetails("login", true).getErrorCode()).isEqualTo(ErrorCode.FLAG_NOT_FOUND);
         assertThat(nextChange()).containsExactly("login");
-        await().atMost(PATIENCE).until(() -> usage().missing().isEmpty());
+        await().atMost(PATIENCE).until(() -> {
+            System.gc(); // closing does not end a setting that is being updated just then
+            return usage().missing().isEmpty();
+        });
     }
 
     @Test
