@@ -48,6 +48,16 @@ paths:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Status'}}},
           headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/setup:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: getSetup
+      summary: What each node and client lacks for production. Needs READ on everything.
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Setup'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/adoption:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
                  {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
@@ -1223,6 +1233,14 @@ components:
       keys: {$ref: '#/components/schemas/TextsByName', description: 'Each with the name of what hides it; empty for a layer that the caller may not read.'}}}
     Restart: {description: A key that takes effect only after a restart. Its bean ends with (possibly) if that is not certain. For a key without effect it is a reason that ends with (a restart does not help)., type: object, required: [namespace, key, bean], properties: {
       namespace: {type: string}, key: {type: string}, bean: {type: string}}}
+    Setup: {type: object, additionalProperties: false, required: [tls, nodes, outdated, silent], properties: {
+      tls: {type: boolean, description: Whether the nodes use TLS among each other.},
+      outdated: {$ref: '#/components/schemas/Texts', description: 'The nodes of releases before 0.8.0, which cannot say.'},
+      silent: {$ref: '#/components/schemas/Texts', description: The nodes that did not answer.},
+      nodes: {type: array, items: {type: object, additionalProperties: false, required: [node, weaknesses], properties: {
+        node: {type: string, description: The name of a client ends with (client).},
+        weaknesses: {$ref: '#/components/schemas/Texts',
+          description: 'Any of own-authority, several-authorities, no-voter-names, no-backups, backups-fail and runs-expressions. Later releases may add more.'}}}}}}
     Status: {type: object, additionalProperties: false, required: [revision, rules, access, protected, unprotected, voters, problems, notes, nodes], properties: {
       revision: {$ref: '#/components/schemas/Revision'}, leader: {type: string}, rules: {type: integer, description: The protocol version.},
       access: {enum: ['off', observing, enforcing]}, protected: {type: boolean, description: Whether nodes believe only the voters.},

@@ -4,12 +4,16 @@ import dev.confab.access.AccessMode;
 import dev.confab.cli.Report;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.node.Check;
 import dev.confab.cli.write.Approval;
 import dev.confab.cli.write.WriteOptions;
+import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.AccessMessages.DenialView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.Members;
+import dev.confab.internal.node.SetupSurvey.Weakness;
+import dev.confab.internal.text.NameList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,6 +75,7 @@ abstract class AccessModeCommand extends PermissionCommand {
         /** Shows what was observed and still has no grant. */
         @Override
         Members confirm(ClusterClient cluster, AccessMode before) {
+            warnOfOwnAuthority(cluster);
             if (before == AccessMode.ENFORCING) {
                 return new DenialReport(List.of()).json();
             }
@@ -88,6 +93,23 @@ abstract class AccessModeCommand extends PermissionCommand {
             }
             approval.confirm(program().console(), "this denies every write without a grant", "Enforce grants?");
             return open.json();
+        }
+
+        /** A failure here must not keep grants from being enforced, nor hide why the write itself is refused. */
+        private void warnOfOwnAuthority(ClusterClient cluster) {
+            try {
+                cluster.setup()
+                        .map(setup -> setup.having(Weakness.OWN_AUTHORITY))
+                        .filter(nodes -> !nodes.isEmpty())
+                        .ifPresent(nodes -> program()
+                                .warn("the certificate is itself a trusted authority on " + NameList.of(nodes)
+                                        + ", so whoever has its key can pose as a voter, and no grant stops them; see "
+                                        + Check.AUTHORITY.link()));
+            } catch (Problem e) {
+                if (e.type() != Problem.Type.DENIED) {
+                    program().warn("the nodes' certificates were not checked; try confab status --production");
+                }
+            }
         }
     }
 }

@@ -13,6 +13,7 @@ import dev.confab.internal.api.message.AccessMessages.PermissionView;
 import dev.confab.internal.api.message.AccessMessages.SealList;
 import dev.confab.internal.api.message.HistoryMessages.LabelsView;
 import dev.confab.internal.api.message.NodeMessages.HeadView;
+import dev.confab.internal.api.message.NodeMessages.SetupView;
 import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
@@ -249,6 +250,11 @@ public final class ClusterClient implements ClusterReader {
             }
             return Map.of();
         }
+    }
+
+    /** Empty if the node behind the URL is older than 0.8.0. */
+    public Optional<SetupView> setup() {
+        return find(ApiRequest.get("setup"), SetupView.class);
     }
 
     public AccessView access() {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         description = "Shows the leader, the voters, each node's revision and problems. Exits with 3 without a leader.",
-        footer = "  confab status --check")
+        footer = {"  confab status --check", "  confab status --production"})
 public final class StatusCommand extends ClusterCommand {
 
     @Option(
@@ -31,6 +31,19 @@ public final class StatusCommand extends ClusterCommand {
             description = "As --check, and also exit with 1 if a node vanished within the last hour without leaving.")
     private boolean failsOnVanished;
 
+    @Option(
+            names = "--production",
+            description = "Show instead what the cluster lacks for production, and exit with 1 unless all checks pass.")
+    private boolean isProduction;
+
+    @Override
+    protected void prepare() {
+        if (isProduction && (isChecking || failsOnVanished)) {
+            throw new IllegalArgumentException(
+                    "--production checks the setup, and --check and --fail-on-vanished the health; run them one after the other");
+        }
+    }
+
     @Override
     protected boolean isDecrypting() {
         return false;
@@ -42,6 +55,9 @@ public final class StatusCommand extends ClusterCommand {
                 ApiRequest.get("status")
                         .with("wait", Math.min(wait.toMillis(), ApiLimits.STATUS_WAIT_MAX.toMillis()) + "ms"),
                 StatusView.class);
+        if (isProduction) {
+            return new Checklist(status, cluster.setup()).report();
+        }
         List<String> seeds = cluster.member().isPresent() ? program().settings().seeds() : List.of();
         StatusReport report = new StatusReport(status, SilentSeeds.of(seeds, status.nodes()));
         if (failsOnVanished && status.vanished().isEmpty()) {

@@ -17,6 +17,7 @@ final class Routes {
             Route.json("GET " + CALLER, "", MEMORY, NodeOperations::caller),
             Route.json("GET /v1/head", "sync history", BLOCKING, NodeOperations::head),
             Route.json("GET /v1/status", "wait", BLOCKING, StatusOperation::status),
+            Route.json("GET /v1/setup", "", BLOCKING, SetupOperation::setup),
             Route.json("GET /v1/adoption", "revision wait", BLOCKING, AdoptionOperation::adoption),
             Route.json("POST /v1/client-reports", "", REPORT, ClientOperations::report),
             Route.tagged("/v1/sealing", "", MEMORY, SealOperations::list),

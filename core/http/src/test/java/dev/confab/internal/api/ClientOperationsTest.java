@@ -99,8 +99,8 @@ final class ClientOperationsTest extends SharedCluster {
     }
 
     private static ClientReport report(String name, String... layers) {
-        ClientSummary summary =
-                new ClientSummary("", List.of(layers), List.of(new RejectedRevision(0, "a", "two\nlines")), List.of());
+        ClientSummary summary = new ClientSummary(
+                "", List.of(layers), List.of(new RejectedRevision(0, "a", "two\nlines")), List.of(), false);
         ByteBuffer noKeys = ByteBuffer.allocate(0);
         ClientReport goodbye = new ClientReport(
                         name.hashCode(), 1, PeerId.of(name), Token.NOWHERE, Token.NOWHERE, summary.encode(), noKeys)

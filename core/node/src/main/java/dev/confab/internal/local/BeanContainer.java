@@ -53,6 +53,11 @@ public interface BeanContainer {
         return Map.of();
     }
 
+    /** Whether a stored value may be run as code, as in Spring without {@code exact-values}. */
+    default boolean runsExpressions() {
+        return false;
+    }
+
     default List<PendingRestart> pendingRestarts() {
         return List.of();
     }

@@ -67,6 +67,11 @@ public final class BeanContainers implements BeanContainer {
     }
 
     @Override
+    public boolean runsExpressions() {
+        return containers.stream().anyMatch(BeanContainer::runsExpressions);
+    }
+
+    @Override
     public List<PendingRestart> pendingRestarts() {
         return containers.stream()
                 .flatMap(each -> each.pendingRestarts().stream())

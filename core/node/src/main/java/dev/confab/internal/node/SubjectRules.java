@@ -22,6 +22,7 @@ final class SubjectRules {
                     "node.copy",
                     "node.head",
                     "node.health",
+                    "node.setup",
                     "restarts.pending",
                     "revision.applied",
                     "rollouts.report",

@@ -48,6 +48,7 @@ public final class Surveys {
     private final HidingSurvey hiding;
     private final SealingSurvey sealing;
     private final HealthSurvey health;
+    private final SetupSurvey setup;
     private final CopySurvey copies;
     private final RecentReports recentReports;
     private final PendingFutures pending = new PendingFutures();
@@ -58,7 +59,8 @@ public final class Surveys {
             Survey survey,
             ClientSurvey clients,
             NodeRollouts rollouts,
-            HealthSurvey health) {
+            HealthSurvey health,
+            SetupSurvey setup) {
         this.loop = context.threads().loop();
         this.rollouts = rollouts;
         this.clients = clients;
@@ -69,6 +71,7 @@ public final class Surveys {
         this.hiding = new HidingSurvey(context, reads, clients);
         this.sealing = new SealingSurvey(context.gossip(), survey, reads.keyring());
         this.health = health;
+        this.setup = setup;
         this.copies = new CopySurvey(context, survey);
         this.recentReports = new RecentReports(onReport -> onLoop(() -> health.askReports(onReport)), System::nanoTime);
     }
@@ -89,7 +92,7 @@ public final class Surveys {
         return onLoop(restarts::ask);
     }
 
-    /** All clients. Call it after {@link #pendingRestarts} or {@link #awaitApplied}, whose answers show which nodes have any. */
+    /** All clients. Call it after {@link #pendingRestarts}, {@link #setup} or {@link #awaitApplied}, whose answers show which nodes have any. */
     public CompletableFuture<ClientSurvey.Result> clients() {
         return onLoop(() -> clients.ask(ClientSurvey.ALL, ClientSurvey.Detail.SUMMARY));
     }
@@ -115,6 +118,10 @@ public final class Surveys {
 
     public CompletableFuture<ClusterReport> inspect() {
         return onLoop(health::inspect);
+    }
+
+    public CompletableFuture<SetupSurvey.Result> setup() {
+        return onLoop(setup::ask);
     }
 
     CompletableFuture<CopySurvey.Result> copies() {

@@ -15,9 +15,14 @@ import java.util.List;
  * @param application its label of that name; empty without one
  * @param layers highest first. Nothing in a report counts for another namespace
  * @param rejected the newest first
+ * @param runsExpressions whether it is a Spring application without {@code exact-values}
  */
 public record ClientSummary(
-        String application, List<String> layers, List<RejectedRevision> rejected, List<PendingRestart> restarts) {
+        String application,
+        List<String> layers,
+        List<RejectedRevision> rejected,
+        List<PendingRestart> restarts,
+        boolean runsExpressions) {
 
     private static final int RESTARTS_MAX = 50;
 
@@ -27,7 +32,8 @@ public record ClientSummary(
                 metadata.labels().getOrDefault(UsageSurvey.APPLICATION_LABEL, ""),
                 layers,
                 RejectedRevision.all(reads, layers),
-                reads.beans().pendingRestarts().stream().limit(RESTARTS_MAX).toList());
+                reads.beans().pendingRestarts().stream().limit(RESTARTS_MAX).toList(),
+                reads.beans().runsExpressions());
     }
 
     public ByteBuffer encode() {
@@ -40,6 +46,7 @@ public record ClientSummary(
                         (writer, one) -> writer.writeString(one.namespace())
                                 .writeString(RejectedRevision.cut(one.key()))
                                 .writeString(RejectedRevision.cut(one.bean())))
+                .writeBoolean(runsExpressions)
                 .toBytes());
     }
 
@@ -60,6 +67,7 @@ public record ClientSummary(
                 rejected,
                 restarts.stream()
                         .filter(one -> layers.contains(one.namespace()))
-                        .toList());
+                        .toList(),
+                reader.readBoolean());
     }
 }

@@ -49,7 +49,7 @@ final class ClientAdoptionTest {
     private Adoption adoption(Token finished, Duration age, int laterRejections) {
         List<RejectedRevision> rejected =
                 Collections.nCopies(laterRejections, new RejectedRevision(later.revision(), "other", "no number"));
-        ClientSummary summary = new ClientSummary("", List.of("prod", "global"), rejected, List.of());
+        ClientSummary summary = new ClientSummary("", List.of("prod", "global"), rejected, List.of(), false);
         KnownClient client = new KnownClient("web", "ann", age, finished, finished, summary, ClientKeys.NONE);
         return new ClientAdoption(replica, REVISION, new ClientSurvey.Result(List.of(client), List.of())).result(1);
     }

@@ -122,7 +122,7 @@ final class ClientReportsTest {
         ClientReport like = report("web", 0, 1);
         List<RejectedRevision> rejected =
                 Collections.nCopies(RejectedRevision.COUNT_MAX, new RejectedRevision(1, "a", "x".repeat(400)));
-        ByteBuffer summary = new ClientSummary("", List.of("prod", "global"), rejected, List.of()).encode();
+        ByteBuffer summary = new ClientSummary("", List.of("prod", "global"), rejected, List.of(), false).encode();
 
         assertThatThrownBy(() -> fill("ann", like.withParts(summary, like.keys())))
                 .isInstanceOf(BoundExceededException.class);
@@ -159,7 +159,7 @@ final class ClientReportsTest {
     @Test
     void shouldIgnoreWhatAClientSaysOfOtherNamespaces() {
         ClientSummary summary = new ClientSummary(
-                "", List.of("prod", "global"), List.of(), List.of(new PendingRestart("other", "a", "b")));
+                "", List.of("prod", "global"), List.of(), List.of(new PendingRestart("other", "a", "b")), false);
 
         assertThat(ClientSummary.decode(summary.encode()).restarts()).isEmpty();
     }
@@ -190,7 +190,7 @@ final class ClientReportsTest {
     /** Its revision is its counter. */
     private static ClientReport report(String name, long id, long counter) {
         Token position = new Token(1, 1, 1, counter);
-        ClientSummary summary = new ClientSummary("", List.of("prod", "global"), List.of(), List.of());
+        ClientSummary summary = new ClientSummary("", List.of("prod", "global"), List.of(), List.of(), false);
         return new ClientReport(
                 id, counter, PeerId.of(name), position, position, summary.encode(), ClientKeys.NONE.encode());
     }

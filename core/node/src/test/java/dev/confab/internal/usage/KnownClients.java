@@ -24,7 +24,7 @@ public final class KnownClients {
                 Duration.ZERO,
                 Token.NOWHERE,
                 Token.NOWHERE,
-                new ClientSummary("", List.of(layer), List.of(), List.of()),
+                new ClientSummary("", List.of(layer), List.of(), List.of(), false),
                 ClientKeys.decode(ByteBuffer.wrap(keys)));
     }
 }

@@ -2,6 +2,7 @@ package dev.confab.internal.api.message;
 
 import dev.confab.internal.json.Json;
 import dev.confab.internal.node.Diagnosis;
+import dev.confab.internal.node.SetupSurvey.Weakness;
 import dev.confab.rollout.PendingRestarts;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,19 @@ public interface NodeMessages {
             List<String> notes,
             Optional<List<String>> vanished,
             Optional<List<ClientView>> clients) {}
+
+    /** The nodes and clients that answered, those whose release is too old to, and the silent ones. */
+    record SetupView(boolean tls, List<NodeSetupView> nodes, List<String> outdated, List<String> silent) {
+
+        public List<String> having(Weakness weakness) {
+            return nodes.stream()
+                    .filter(node -> node.weaknesses().contains(weakness.code()))
+                    .map(NodeSetupView::node)
+                    .toList();
+        }
+    }
+
+    record NodeSetupView(String node, List<String> weaknesses) {}
 
     record ClientView(
             String client,

@@ -35,6 +35,7 @@ public final class ApplicationBeans implements BeanContainer {
     private static final int UPDATE_ROUNDS = 8;
 
     private final Instance node;
+    private final boolean isExact;
     private final LayeredView view;
     private final Subscription registration;
     private final Map<Object, CompletableFuture<Void>> updates = new ConcurrentHashMap<>();
@@ -58,8 +59,9 @@ public final class ApplicationBeans implements BeanContainer {
         }
     }
 
-    public ApplicationBeans(Instance node, List<String> namespaces) {
+    public ApplicationBeans(Instance node, List<String> namespaces, boolean isExact) {
         this.node = node;
+        this.isExact = isExact;
         this.view = node.reads().views().of(new Layers(List.of(), namespaces));
         this.registration = node.reads().beans().add(this);
     }
@@ -108,6 +110,11 @@ public final class ApplicationBeans implements BeanContainer {
             contexts.values().forEach(context -> hiders.putAll(context.hidden().among(keys)));
         }
         return hiders;
+    }
+
+    @Override
+    public boolean runsExpressions() {
+        return !isExact;
     }
 
     @Override

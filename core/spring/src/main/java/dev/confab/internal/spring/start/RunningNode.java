@@ -123,10 +123,11 @@ public final class RunningNode {
         ApplicationBeans beans = null;
         try {
             LayeredMap layers = options.open(lease.confab());
-            beans = new ApplicationBeans(NodeAccess.CONFAB.get().instance(lease.confab()), layers.namespaces());
             boolean isExact = Binder.get(environment)
                     .bind(ValueSyntax.EXACT_VALUES, Boolean.class)
                     .orElse(false);
+            beans = new ApplicationBeans(
+                    NodeAccess.CONFAB.get().instance(lease.confab()), layers.namespaces(), isExact);
             lease.awaitReady().run();
             return new RunningNode(mode, lease, new ConfabPropertySource(layers, beans, isExact));
         } catch (RuntimeException e) {

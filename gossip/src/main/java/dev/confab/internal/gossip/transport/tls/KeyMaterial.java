@@ -7,6 +7,7 @@ import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManager;
@@ -69,6 +70,18 @@ public final class KeyMaterial {
     /** The name of the node's own certificate; see {@link CertificateNames}. */
     public String name() {
         return name;
+    }
+
+    /** Whether this node holds the key of an authority that it trusts, as when all nodes share one self-signed certificate. */
+    public boolean isOwnAuthority() {
+        byte[] own = certificate().getPublicKey().getEncoded();
+        return Arrays.stream(authorities.getAcceptedIssuers())
+                .anyMatch(
+                        authority -> Arrays.equals(own, authority.getPublicKey().getEncoded()));
+    }
+
+    public int authorityCount() {
+        return authorities.getAcceptedIssuers().length;
     }
 
     public Expiry expiry() {

@@ -1,0 +1,139 @@
+package dev.confab.internal.node;
+
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.transport.tls.NodeCertificates;
+import dev.confab.internal.gossip.wire.WireReader;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.local.BeanContainer;
+import dev.confab.internal.usage.MarkedSurvey;
+import dev.confab.internal.voters.NodeContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** Asks each node for the weaknesses of its setup, for the production checklist. Confined to the node loop. */
+public final class SetupSurvey {
+
+    private static final String SUBJECT = "node.setup";
+    private static final int CODES_MAX = 32;
+    private static final int CODE_BYTES_MAX = 64;
+
+    private final NodeContext context;
+    private final MarkedSurvey survey;
+    private final BeanContainer beans;
+    private final BooleanSupplier areBackupsFailing;
+
+    /** What a node can say of itself. It travels as its code, so a later release may add more. */
+    public enum Weakness {
+        OWN_AUTHORITY("own-authority"),
+        SEVERAL_AUTHORITIES("several-authorities"),
+        NO_VOTER_NAMES("no-voter-names"),
+        NO_BACKUPS("no-backups"),
+        BACKUPS_FAIL("backups-fail"),
+        RUNS_EXPRESSIONS("runs-expressions");
+
+        private final String code;
+
+        Weakness(String code) {
+            this.code = code;
+        }
+
+        public String code() {
+            return code;
+        }
+    }
+
+    /**
+     * The answers.
+     *
+     * @param hasTls whether the asking node has TLS; if so, all have it, or they could not connect
+     * @param weaknesses the codes of each node that answered
+     * @param outdated the nodes whose release does not know the question
+     */
+    public record Result(
+            boolean hasTls, Map<String, List<String>> weaknesses, List<String> outdated, List<String> silent) {}
+
+    /** Also answers other nodes. */
+    SetupSurvey(NodeContext context, MarkedSurvey survey, BeanContainer beans, BooleanSupplier areBackupsFailing) {
+        this.context = context;
+        this.survey = survey;
+        this.beans = beans;
+        this.areBackupsFailing = areBackupsFailing;
+        survey.answer(
+                SUBJECT,
+                question -> CompletableFuture.supplyAsync(
+                        this::answer, context.threads().checks()));
+    }
+
+    /** Silent nodes are asked twice: the first question may have spent its time on opening the connection. */
+    CompletableFuture<Result> ask() {
+        Round round = new Round();
+        return round.askSilent()
+                .thenComposeAsync(done -> round.askSilent(), context.threads().loop())
+                .thenApplyAsync(done -> round.result(), context.threads().loop());
+    }
+
+    /** Thread-safe. */
+    private byte[] answer() {
+        List<String> codes = Stream.of(Weakness.values())
+                .filter(this::has)
+                .map(Weakness::code)
+                .toList();
+        return WireWriter.create().writeList(codes, WireWriter::writeString).toBytes();
+    }
+
+    private boolean has(Weakness weakness) {
+        Optional<NodeCertificates> tls = context.transport().certificates();
+        return switch (weakness) {
+            case OWN_AUTHORITY ->
+                tls.filter(own -> own.current().isOwnAuthority()).isPresent();
+            case SEVERAL_AUTHORITIES ->
+                tls.filter(own -> own.current().authorityCount() > 1).isPresent();
+            case NO_VOTER_NAMES -> !context.transport().voters().isSet();
+            case NO_BACKUPS -> context.options().backups() == null;
+            case BACKUPS_FAIL -> areBackupsFailing.getAsBoolean();
+            case RUNS_EXPRESSIONS -> beans.runsExpressions();
+        };
+    }
+
+    private static String name(MemberView node) {
+        return node.member().id().name();
+    }
+
+    private final class Round {
+
+        private final List<MemberView> nodes = context.gossip().applications();
+        private final Map<String, List<String>> answers = new TreeMap<>();
+        private final SortedSet<String> outdated = new TreeSet<>();
+
+        CompletableFuture<Void> askSilent() {
+            return survey.ask(silent(), SUBJECT, new byte[0], (node, answer) -> {
+                        WireReader reader = WireReader.of(answer);
+                        answers.put(node.name(), reader.readList(CODES_MAX, () -> reader.readString(CODE_BYTES_MAX)));
+                    })
+                    .thenAcceptAsync(
+                            old -> old.forEach(node -> outdated.add(node.name())),
+                            context.threads().loop());
+        }
+
+        Result result() {
+            return new Result(
+                    context.transport().certificates().isPresent(),
+                    answers,
+                    List.copyOf(outdated),
+                    silent().stream().map(SetupSurvey::name).sorted().toList());
+        }
+
+        private List<MemberView> silent() {
+            return nodes.stream()
+                    .filter(node -> !answers.containsKey(name(node)) && !outdated.contains(name(node)))
+                    .toList();
+        }
+    }
+}
