@@ -11,6 +11,8 @@ import dev.confab.Freshness;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.http.HttpApi;
 import dev.confab.internal.framework.HealthReport;
+import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.node.Surveys;
 import dev.confab.internal.spring.start.NodeMode;
 import dev.confab.internal.spring.start.TestContexts;
 import dev.confab.metrics.ConfabMeterBinder;
@@ -35,6 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -146,6 +150,24 @@ final class ClientApplicationTest {
             assertThat(context.getBean(Beans.class).app.get().password()).isEqualTo("second");
             assertThat(context.getBean(Confab.class).freshness()).isInstanceOf(Freshness.Disk.class);
             assertThat(HealthReport.of(context.getBean(Confab.class)).isUp()).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReportWhetherItHasExactValues(boolean isExact) {
+        Surveys surveys = NodeAccess.CONFAB.get().instance(node).node().surveys();
+
+        try (ConfigurableApplicationContext unused = runClient("--confab.exact-values=" + isExact)) {
+            node.map(OWN).put("size", "2").join();
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(surveys.setup()
+                                    .thenCompose(done -> surveys.clients())
+                                    .join()
+                                    .clients())
+                            .map(client -> client.summary().runsExpressions())
+                            .containsExactly(!isExact));
         }
     }
 

@@ -75,6 +75,7 @@ final class ServedCluster implements AutoCloseable {
         return """
                 GET caller
                 GET status?wait=0s
+                GET setup
                 GET sealing
                 GET access
                 GET grants?principal=user:ann&namespace=NS

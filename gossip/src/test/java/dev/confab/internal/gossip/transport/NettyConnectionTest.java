@@ -47,7 +47,8 @@ class NettyConnectionTest {
         assertThatThrownBy(() -> start(options("a").listen(ANYWHERE)))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("tls(...)")
-                .hasMessageContaining("insecure()");
+                .message()
+                .containsSubsequence("openssl req -x509", "insecure()");
         assertThat(threadsOf("a")).isEmpty();
     }
 
