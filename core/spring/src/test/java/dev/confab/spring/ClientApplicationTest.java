@@ -158,8 +158,8 @@ final class ClientApplicationTest {
     void shouldReportWhetherItHasExactValues(boolean isExact) {
         Surveys surveys = NodeAccess.CONFAB.get().instance(node).node().surveys();
 
-        try (ConfigurableApplicationContext unused = runClient("--confab.exact-values=" + isExact)) {
-            node.map(OWN).put("size", "2").join();
+        try (ConfigurableApplicationContext context = runClient("--confab.exact-values=" + isExact)) {
+            assertThat(context.getBean(Confab.class).isClient()).isTrue();
 
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(surveys.setup()
