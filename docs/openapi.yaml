@@ -1233,14 +1233,18 @@ components:
       keys: {$ref: '#/components/schemas/TextsByName', description: 'Each with the name of what hides it; empty for a layer that the caller may not read.'}}}
     Restart: {description: A key that takes effect only after a restart. Its bean ends with (possibly) if that is not certain. For a key without effect it is a reason that ends with (a restart does not help)., type: object, required: [namespace, key, bean], properties: {
       namespace: {type: string}, key: {type: string}, bean: {type: string}}}
-    Setup: {type: object, additionalProperties: false, required: [tls, nodes, outdated, silent], properties: {
+    Setup: {type: object, additionalProperties: false,
+      required: [tls, answered, outdated, silent, ownAuthority, severalAuthorities, noVoterNames, noBackups, failingBackups, runningExpressions], properties: {
       tls: {type: boolean, description: Whether the nodes use TLS among each other.},
+      answered: {$ref: '#/components/schemas/Texts', description: 'The nodes that answered.'},
       outdated: {$ref: '#/components/schemas/Texts', description: 'The nodes of releases before 0.8.0, which cannot say.'},
-      silent: {$ref: '#/components/schemas/Texts', description: The nodes that did not answer.},
-      nodes: {type: array, items: {type: object, additionalProperties: false, required: [node, weaknesses], properties: {
-        node: {type: string, description: The name of a client ends with (client).},
-        weaknesses: {$ref: '#/components/schemas/Texts',
-          description: 'Any of own-authority, several-authorities, no-voter-names, no-backups, backups-fail and runs-expressions. Later releases may add more.'}}}}}}
+      silent: {$ref: '#/components/schemas/Texts', description: 'The running nodes that did not answer.'},
+      ownAuthority: {$ref: '#/components/schemas/Texts', description: 'The nodes whose certificate is itself a trusted authority.'},
+      severalAuthorities: {$ref: '#/components/schemas/Texts', description: 'The nodes that trust more than one authority.'},
+      noVoterNames: {$ref: '#/components/schemas/Texts', description: 'The nodes without tls.voters.'},
+      noBackups: {$ref: '#/components/schemas/Texts', description: 'The nodes without the option backups, also followers.'},
+      failingBackups: {$ref: '#/components/schemas/Texts', description: 'The nodes that report a problem with backups.'},
+      runningExpressions: {$ref: '#/components/schemas/Texts', description: 'The Spring applications without exact-values. The name of a client ends with (client).'}}}
     Status: {type: object, additionalProperties: false, required: [revision, rules, access, protected, unprotected, voters, problems, notes, nodes], properties: {
       revision: {$ref: '#/components/schemas/Revision'}, leader: {type: string}, rules: {type: integer, description: The protocol version.},
       access: {enum: ['off', observing, enforcing]}, protected: {type: boolean, description: Whether nodes believe only the voters.},

@@ -9,10 +9,10 @@ import dev.confab.cli.write.Approval;
 import dev.confab.cli.write.WriteOptions;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.AccessMessages.DenialView;
+import dev.confab.internal.api.message.NodeMessages.SetupView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.Members;
-import dev.confab.internal.node.SetupSurvey.Weakness;
 import dev.confab.internal.text.NameList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -99,7 +99,7 @@ abstract class AccessModeCommand extends PermissionCommand {
         private void warnOfOwnAuthority(ClusterClient cluster) {
             try {
                 cluster.setup()
-                        .map(setup -> setup.having(Weakness.OWN_AUTHORITY))
+                        .map(SetupView::ownAuthority)
                         .filter(nodes -> !nodes.isEmpty())
                         .ifPresent(nodes -> program()
                                 .warn("the certificate is itself a trusted authority on " + NameList.of(nodes)

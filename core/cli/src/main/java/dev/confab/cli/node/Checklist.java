@@ -2,11 +2,9 @@ package dev.confab.cli.node;
 
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.Report;
-import dev.confab.internal.api.message.NodeMessages.NodeSetupView;
 import dev.confab.internal.api.message.NodeMessages.SetupView;
 import dev.confab.internal.api.message.NodeMessages.StatusView;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.node.SetupSurvey.Weakness;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.NameList;
 import java.util.EnumMap;
@@ -14,14 +12,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Judges whether a cluster is set up for production. What could not be found out does not pass. Immutable. */
 final class Checklist {
 
     private static final int VOTERS_MIN = 3;
-    private static final Predicate<String> ALL = node -> true;
     private static final Verdict OLD_URL =
             unknown("the node behind the URL is older than 0.8.0; ask a newer one, or use --seeds");
     private static final Verdict NEEDS_TLS = missing("needs TLS first");
@@ -38,6 +35,12 @@ final class Checklist {
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
         }
+    }
+
+    /** The nodes that matter for a check. */
+    private enum Scope {
+        ALL,
+        VOTERS
     }
 
     private record Verdict(State state, String text) {}
@@ -90,8 +93,8 @@ final class Checklist {
                         : missing("not enforced: every member may write everything");
             case BACKUPS -> backups();
             case EXACT_VALUES ->
-                having(Weakness.RUNS_EXPRESSIONS, "whoever may write a value can run code in ", ALL)
-                        .or(() -> unanswered(ALL))
+                having(SetupView::runningExpressions, "whoever may write a value can run code in ", Scope.ALL)
+                        .or(() -> unanswered(Scope.ALL))
                         .orElse(ok("no running application evaluates values as code"));
         };
     }
@@ -121,65 +124,65 @@ final class Checklist {
 
     /** The status also names older nodes, if the asked node is connected with them. */
     private Verdict namedVoters() {
-        Stream<String> answered = setup.stream().flatMap(known -> known.having(Weakness.NO_VOTER_NAMES).stream());
-        return names(Stream.concat(answered, status.unprotected().stream()).sorted(), ALL)
+        Stream<String> answered = setup.stream().flatMap(known -> known.noVoterNames().stream());
+        return names(Stream.concat(answered, status.unprotected().stream()).sorted(), Scope.ALL)
                 .map(names -> missing("tls.voters is not set on " + names))
-                .or(() -> unanswered(ALL))
+                .or(() -> unanswered(Scope.ALL))
                 .orElse(ok("all nodes have tls.voters"));
     }
 
     /** A shared certificate that no node uses any more looks like any other authority, so only the user can rule that out. */
     private Verdict authority() {
-        return having(Weakness.OWN_AUTHORITY, "the certificate is itself a trusted authority on ", ALL)
-                .or(() -> unanswered(ALL))
+        return having(SetupView::ownAuthority, "the certificate is itself a trusted authority on ", Scope.ALL)
+                .or(() -> unanswered(Scope.ALL))
                 .or(() -> having(
-                                Weakness.SEVERAL_AUTHORITIES,
+                                SetupView::severalAuthorities,
                                 "make sure that no formerly shared certificate is among the several authorities of ",
-                                ALL)
+                                Scope.ALL)
                         .map(reminder -> ok(reminder.text())))
                 .orElse(ok("no node's certificate is an authority"));
     }
 
     /** Only a leader writes backups, and any voter may become the leader. */
     private Verdict backups() {
-        Predicate<String> isVoter = status.voters()::contains;
-        return having(Weakness.NO_BACKUPS, "the option backups is not set on ", isVoter)
-                .or(() -> having(Weakness.BACKUPS_FAIL, "confab status says why they fail on ", isVoter))
-                .or(() -> unanswered(isVoter))
+        return having(SetupView::noBackups, "the option backups is not set on ", Scope.VOTERS)
+                .or(() -> having(SetupView::failingBackups, "confab status says why they fail on ", Scope.VOTERS))
+                .or(() -> unanswered(Scope.VOTERS))
                 .orElse(
                         status.voters().isEmpty()
                                 ? voters()
                                 : ok("all voters have the option, and none reports a failure"));
     }
 
-    private Optional<Verdict> having(Weakness weakness, String text, Predicate<String> counts) {
-        return setup.flatMap(known -> names(known.having(weakness).stream(), counts))
-                .map(names -> missing(text + names));
+    private Optional<Verdict> having(Function<SetupView, List<String>> nodes, String text, Scope scope) {
+        return setup.flatMap(known -> names(nodes.apply(known).stream(), scope)).map(names -> missing(text + names));
     }
 
     /** A dead node is not asked. It counts only if it is a voter, since a pod that was replaced looks the same. */
-    private Optional<Verdict> unanswered(Predicate<String> counts) {
+    private Optional<Verdict> unanswered(Scope scope) {
         if (setup.isEmpty()) {
             return Optional.of(OLD_URL);
         }
         SetupView known = setup.get();
-        List<String> answered = known.nodes().stream().map(NodeSetupView::node).toList();
         Stream<String> silent = Stream.concat(
                 known.silent().stream(),
                 status.voters().stream()
-                        .filter(voter ->
-                                !answered.contains(voter) && !known.outdated().contains(voter)));
+                        .filter(voter -> !known.answered().contains(voter)
+                                && !known.outdated().contains(voter)));
         return Stream.of(
-                        names(known.outdated().stream(), counts)
+                        names(known.outdated().stream(), scope)
                                 .map(names -> "older than 0.8.0, so cannot say: " + names),
-                        names(silent, counts).map(names -> "no answer from " + names))
+                        names(silent, scope).map(names -> "no answer from " + names))
                 .flatMap(Optional::stream)
                 .reduce((first, second) -> first + "; " + second)
                 .map(Checklist::unknown);
     }
 
-    private static Optional<String> names(Stream<String> nodes, Predicate<String> counts) {
-        List<String> names = nodes.filter(counts).distinct().toList();
+    private Optional<String> names(Stream<String> nodes, Scope scope) {
+        List<String> names = nodes.filter(
+                        node -> scope == Scope.ALL || status.voters().contains(node))
+                .distinct()
+                .toList();
         return names.isEmpty() ? Optional.empty() : Optional.of(NameList.of(names));
     }
 

@@ -3,7 +3,6 @@ package dev.confab.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.cli.Report;
-import dev.confab.internal.api.message.NodeMessages.NodeSetupView;
 import dev.confab.internal.api.message.NodeMessages.SetupView;
 import dev.confab.internal.api.message.NodeMessages.StatusView;
 import java.io.IOException;
@@ -12,7 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,10 +48,10 @@ final class ChecklistTest {
         "no-backups, 1, missing +backups .* not set on c",
         "backups-fail, 1, missing +backups .* fail on c",
         "runs-expressions, 1, missing +exact-values .* in c",
-        "of-a-later-release, 0, (?m)^ready for production"
+        "none, 0, (?m)^ready for production"
     })
     void shouldJudgeWhatAVoterSays(String weakness, int exitCode, String line) {
-        Report report = report(List.of(), List.of(), node("c", weakness));
+        Report report = report(List.of(), List.of(), "c", weakness);
 
         assertThat(report.text()).containsPattern(line);
         assertThat(report.exitCode()).isEqualTo(exitCode);
@@ -60,7 +59,7 @@ final class ChecklistTest {
 
     @Test
     void shouldAskOnlyVotersForBackups() {
-        Report report = report(List.of("old"), List.of("mute"), node("c"), node("follower", "no-backups"));
+        Report report = report(List.of("old"), List.of("mute"), "follower", "no-backups");
 
         assertThat(report.text())
                 .containsPattern("ok +backups")
@@ -70,12 +69,18 @@ final class ChecklistTest {
 
     @Test
     void shouldNotPassWithADeadVoter() {
-        assertThat(report(List.of(), List.of()).text()).containsPattern("unknown +backups +no answer from c");
+        List<String> none = List.of();
+        SetupView setup = new SetupView(true, List.of("a", "b"), none, none, none, none, none, none, none, none);
+
+        assertThat(new Checklist(status(LEADER, none), Optional.of(setup))
+                        .report()
+                        .text())
+                .containsPattern("unknown +backups +no answer from c");
     }
 
     @Test
     void shouldNameWhatIsMissingAlthoughOtherNodesCannotSay() {
-        assertThat(report(List.of("old"), List.of(), node("c", "own-authority")).text())
+        assertThat(report(List.of("old"), List.of(), "c", "own-authority").text())
                 .containsPattern("missing +authority");
     }
 
@@ -98,16 +103,21 @@ final class ChecklistTest {
                 .isEqualTo(3);
     }
 
-    /** The voters a and b have answered, and lack nothing. */
-    private static Report report(List<String> outdated, List<String> silent, NodeSetupView... others) {
-        List<NodeSetupView> nodes = Stream.concat(Stream.of(node("a"), node("b")), Stream.of(others))
-                .toList();
-        return new Checklist(status(LEADER, List.of("zone")), Optional.of(new SetupView(true, nodes, outdated, silent)))
-                .report();
-    }
-
-    private static NodeSetupView node(String name, String... weaknesses) {
-        return new NodeSetupView(name, List.of(weaknesses));
+    /** All voters have answered, and only that node has that weakness. */
+    private static Report report(List<String> outdated, List<String> silent, String node, String weakness) {
+        Function<String, List<String>> having = name -> name.equals(weakness) ? List.of(node) : List.of();
+        SetupView setup = new SetupView(
+                true,
+                List.of("a", "b", "c", "follower"),
+                outdated,
+                silent,
+                having.apply("own-authority"),
+                having.apply("several-authorities"),
+                having.apply("no-voter-names"),
+                having.apply("no-backups"),
+                having.apply("backups-fail"),
+                having.apply("runs-expressions"));
+        return new Checklist(status(LEADER, List.of("zone")), Optional.of(setup)).report();
     }
 
     private static StatusView status(Optional<String> leader, List<String> survives) {

@@ -1,13 +1,11 @@
 package dev.confab.internal.api;
 
 import dev.confab.access.Grant;
-import dev.confab.internal.api.message.NodeMessages.NodeSetupView;
 import dev.confab.internal.api.message.NodeMessages.SetupView;
 import dev.confab.internal.node.SetupSurvey;
 import dev.confab.internal.node.SetupSurvey.Weakness;
 import dev.confab.internal.usage.ClientSurvey;
 import dev.confab.internal.usage.KnownClient;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,19 +18,23 @@ final class SetupOperation {
         call.requireReadable(Grant.EVERYTHING);
         SetupSurvey.Result nodes = call.node().surveys().setup().join();
         ClientSurvey.Result clients = call.node().surveys().clients().join();
-        call.reserveEntries(nodes.weaknesses().size() + clients.clients().size());
-        List<NodeSetupView> views = new ArrayList<>();
-        nodes.weaknesses().forEach((node, codes) -> views.add(new NodeSetupView(node, codes)));
-        clients.living().forEach(client -> views.add(view(client)));
-        List<String> silent = Stream.concat(nodes.silent().stream(), clients.silentNodes().stream())
-                .distinct()
-                .toList();
-        return new SetupView(nodes.hasTls(), views, nodes.outdated(), silent);
-    }
-
-    private static NodeSetupView view(KnownClient client) {
-        return new NodeSetupView(
-                client.name() + KnownClient.SUFFIX,
-                client.summary().runsExpressions() ? List.of(Weakness.RUNS_EXPRESSIONS.code()) : List.of());
+        call.reserveEntries(nodes.answers().size() + clients.clients().size());
+        Stream<String> inexactClients = clients.living().stream()
+                .filter(client -> client.summary().runsExpressions())
+                .map(client -> client.name() + KnownClient.SUFFIX);
+        return new SetupView(
+                nodes.hasTls(),
+                List.copyOf(nodes.answers().keySet()),
+                nodes.outdated(),
+                Stream.concat(nodes.silent().stream(), clients.silentNodes().stream())
+                        .distinct()
+                        .toList(),
+                nodes.having(Weakness.OWN_AUTHORITY),
+                nodes.having(Weakness.SEVERAL_AUTHORITIES),
+                nodes.having(Weakness.NO_VOTER_NAMES),
+                nodes.having(Weakness.NO_BACKUPS),
+                nodes.having(Weakness.BACKUPS_FAIL),
+                Stream.concat(nodes.having(Weakness.RUNS_EXPRESSIONS).stream(), inexactClients)
+                        .toList());
     }
 }

@@ -21,43 +21,41 @@ import java.util.stream.Stream;
 public final class SetupSurvey {
 
     private static final String SUBJECT = "node.setup";
-    private static final int CODES_MAX = 32;
-    private static final int CODE_BYTES_MAX = 64;
+    private static final int NAMES_MAX = 32;
+    private static final int NAME_BYTES_MAX = 64;
 
     private final NodeContext context;
     private final MarkedSurvey survey;
     private final BeanContainer beans;
     private final BooleanSupplier areBackupsFailing;
 
-    /** What a node can say of itself. It travels as its code, so a later release may add more. */
+    /** What a node can say of itself. It travels as its name, so never rename one. */
     public enum Weakness {
-        OWN_AUTHORITY("own-authority"),
-        SEVERAL_AUTHORITIES("several-authorities"),
-        NO_VOTER_NAMES("no-voter-names"),
-        NO_BACKUPS("no-backups"),
-        BACKUPS_FAIL("backups-fail"),
-        RUNS_EXPRESSIONS("runs-expressions");
-
-        private final String code;
-
-        Weakness(String code) {
-            this.code = code;
-        }
-
-        public String code() {
-            return code;
-        }
+        OWN_AUTHORITY,
+        SEVERAL_AUTHORITIES,
+        NO_VOTER_NAMES,
+        NO_BACKUPS,
+        BACKUPS_FAIL,
+        RUNS_EXPRESSIONS
     }
 
     /**
      * The answers.
      *
      * @param hasTls whether the asking node has TLS; if so, all have it, or they could not connect
-     * @param weaknesses the codes of each node that answered
+     * @param answers the names of each node's weaknesses, also those that only a later release knows
      * @param outdated the nodes whose release does not know the question
      */
     public record Result(
-            boolean hasTls, Map<String, List<String>> weaknesses, List<String> outdated, List<String> silent) {}
+            boolean hasTls, Map<String, List<String>> answers, List<String> outdated, List<String> silent) {
+
+        public List<String> having(Weakness weakness) {
+            return answers.entrySet().stream()
+                    .filter(answer -> answer.getValue().contains(weakness.name()))
+                    .map(Map.Entry::getKey)
+                    .toList();
+        }
+    }
 
     /** Also answers other nodes. */
     SetupSurvey(NodeContext context, MarkedSurvey survey, BeanContainer beans, BooleanSupplier areBackupsFailing) {
@@ -81,11 +79,11 @@ public final class SetupSurvey {
 
     /** Thread-safe. */
     private byte[] answer() {
-        List<String> codes = Stream.of(Weakness.values())
+        List<String> names = Stream.of(Weakness.values())
                 .filter(this::has)
-                .map(Weakness::code)
+                .map(Weakness::name)
                 .toList();
-        return WireWriter.create().writeList(codes, WireWriter::writeString).toBytes();
+        return WireWriter.create().writeList(names, WireWriter::writeString).toBytes();
     }
 
     private boolean has(Weakness weakness) {
@@ -115,7 +113,7 @@ public final class SetupSurvey {
         CompletableFuture<Void> askSilent() {
             return survey.ask(silent(), SUBJECT, new byte[0], (node, answer) -> {
                         WireReader reader = WireReader.of(answer);
-                        answers.put(node.name(), reader.readList(CODES_MAX, () -> reader.readString(CODE_BYTES_MAX)));
+                        answers.put(node.name(), reader.readList(NAMES_MAX, () -> reader.readString(NAME_BYTES_MAX)));
                     })
                     .thenAcceptAsync(
                             old -> old.forEach(node -> outdated.add(node.name())),

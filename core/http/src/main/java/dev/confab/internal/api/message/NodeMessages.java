@@ -2,7 +2,6 @@ package dev.confab.internal.api.message;
 
 import dev.confab.internal.json.Json;
 import dev.confab.internal.node.Diagnosis;
-import dev.confab.internal.node.SetupSurvey.Weakness;
 import dev.confab.rollout.PendingRestarts;
 import java.util.List;
 import java.util.Map;
@@ -75,18 +74,18 @@ public interface NodeMessages {
             Optional<List<String>> vanished,
             Optional<List<ClientView>> clients) {}
 
-    /** The nodes and clients that answered, those whose release is too old to, and the silent ones. */
-    record SetupView(boolean tls, List<NodeSetupView> nodes, List<String> outdated, List<String> silent) {
-
-        public List<String> having(Weakness weakness) {
-            return nodes.stream()
-                    .filter(node -> node.weaknesses().contains(weakness.code()))
-                    .map(NodeSetupView::node)
-                    .toList();
-        }
-    }
-
-    record NodeSetupView(String node, List<String> weaknesses) {}
+    /** Each list has names of nodes; {@code runningExpressions} also has clients. */
+    record SetupView(
+            boolean tls,
+            List<String> answered,
+            List<String> outdated,
+            List<String> silent,
+            List<String> ownAuthority,
+            List<String> severalAuthorities,
+            List<String> noVoterNames,
+            List<String> noBackups,
+            List<String> failingBackups,
+            List<String> runningExpressions) {}
 
     record ClientView(
             String client,
