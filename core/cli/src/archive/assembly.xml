@@ -20,6 +20,15 @@
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../../examples/agent</directory>
+      <includes>
+        <include>reload-*</include>
+      </includes>
+      <outputDirectory>recipes</outputDirectory>
+      <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
   </fileSets>
   <files>
     <file>

@@ -17,14 +17,23 @@ exit /b 127
 :findJava
 if defined JAVA_HOME goto useJavaHome
 for %%j in (java.exe) do set "_CONFAB_JAVA=%%~$PATH:j"
-if defined _CONFAB_JAVA goto run
+if defined _CONFAB_JAVA goto checkVersion
 >&2 echo confab: there is no java.exe on the PATH; install Java 17 or later, or set JAVA_HOME
 exit /b 127
 
 :useJavaHome
 set "_CONFAB_JAVA=%JAVA_HOME:"=%\bin\java.exe"
-if exist "%_CONFAB_JAVA%" goto run
+if exist "%_CONFAB_JAVA%" goto checkVersion
 >&2 echo confab: there is no "%_CONFAB_JAVA%"; set JAVA_HOME to Java 17 or later, or unset it
+exit /b 127
+
+:checkVersion
+rem Unlike -version, -fullversion starts no JVM. It prints: openjdk full version "11.0.27+6"
+set "_CONFAB_VERSION="
+for /f "tokens=2,4" %%a in ('call "%_CONFAB_JAVA%" -fullversion 2^>^&1') do if "%%a"=="full" set "_CONFAB_VERSION=%%~b"
+if not defined _CONFAB_VERSION goto run
+for /f "delims=.+-" %%m in ("%_CONFAB_VERSION%") do if %%m GEQ 17 goto run
+>&2 echo confab: "%_CONFAB_JAVA%" is Java %_CONFAB_VERSION%; install Java 17 or later, and set JAVA_HOME to it
 exit /b 127
 
 :run

@@ -25,14 +25,21 @@ final class ArchiveIT {
     @TempDir
     static Path home;
 
-    /** Also writes a fake Java that prints its arguments. */
+    /** Also writes a fake Java that prints its arguments, or the version in {@code FULL_VERSION}. */
     @BeforeAll
     static void unpack() throws Exception {
         Ended ended = shell("""
                 set -e
                 mkdir -p 'my tools' 'fake java/bin'
                 tar -xzf "$ARCHIVE" -C 'my tools'
-                printf '%s\\n' '#!/bin/sh' 'printf "[%s]" "$@"' > 'fake java/bin/java'
+                cat > 'fake java/bin/java' << 'END'
+                #!/bin/sh
+                if [ "$1" = -fullversion ]; then
+                    printf 'NOTE: Picked up JDK_JAVA_OPTIONS: -Da="1.2"\\nopenjdk full version "%s"\\n' "$FULL_VERSION" >&2
+                else
+                    printf '[%s]' "$@"
+                fi
+                END
                 chmod +x 'fake java/bin/java'
                 """);
         assertThat(ended).isEqualTo(new Ended(0, "", ""));
@@ -50,6 +57,14 @@ final class ArchiveIT {
                         "/licenses/preact.txt",
                         "/licenses/Schubfach-LICENSE");
         assertThat(listing.lines()).allMatch(line -> line.matches("([d-]rwxr-xr-x|-rw-r--r--) .*"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"reload-haproxy", "reload-nginx", "reload-prometheus"})
+    void shouldHoldAnExecutableReloadRecipe(String recipe) throws Exception {
+        assertThat(root().resolve("recipes").resolve(recipe))
+                .isExecutable()
+                .hasSameBinaryContentAs(Path.of("../../examples/agent", recipe));
     }
 
     @Test
@@ -109,6 +124,27 @@ final class ArchiveIT {
         assertThat(ended.exitCode()).isEqualTo(127);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1.8.0_452-b09", "9+181", "11.0.27+6", "16-ea+3"})
+    void shouldNameTooOldAJavaInOneLine(String version) throws Exception {
+        Ended ended = runWithJava(version);
+
+        assertThat(ended.err())
+                .contains("is Java " + version + "; install Java 17")
+                .hasLineCount(1);
+        assertThat(ended.out()).isEmpty();
+        assertThat(ended.exitCode()).isEqualTo(127);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"17+35", "17.0.15+6", "26-ea+1", "100+1", "unknown"})
+    void shouldStartAnyOtherJava(String version) throws Exception {
+        Ended ended = runWithJava(version);
+
+        assertThat(ended.out()).startsWith("[-XX:").endsWith("[get]");
+        assertThat(ended.err()).isEmpty();
+    }
+
     @Test
     void shouldRunANodeWithJvmOptionsUntilSigterm() throws Exception {
         Ended ended = shell("""
@@ -142,8 +178,16 @@ final class ArchiveIT {
                 .doesNotContain("+o default");
     }
 
+    private static Ended runWithJava(String version) throws Exception {
+        return shell("JAVA_HOME='fake java' FULL_VERSION=" + version + " confab get");
+    }
+
+    private static Path root() {
+        return home.resolve("my tools/confab-" + VERSION);
+    }
+
     private static Ended shell(String script) throws Exception {
-        Path root = home.resolve("my tools/confab-" + VERSION);
+        Path root = root();
         ProcessBuilder builder = new ProcessBuilder("sh", "-c", script).directory(home.toFile());
         builder.environment().clear();
         builder.environment()
