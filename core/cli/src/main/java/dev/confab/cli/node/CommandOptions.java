@@ -3,6 +3,7 @@ package dev.confab.cli.node;
 import dev.confab.cli.ConnectionSettings;
 import dev.confab.cli.DurationConverter;
 import dev.confab.cli.SettingFlags;
+import dev.confab.internal.options.CommandLineNames;
 import dev.confab.internal.options.OptionSource;
 import dev.confab.internal.options.OptionTable;
 import dev.confab.settings.ValueType;
@@ -21,9 +22,9 @@ import java.util.stream.Stream;
 /** The options of a node, from the flags, the environment and the file of a command. Confined to one thread. */
 public final class CommandOptions implements OptionSource {
 
-    /** The folded names that only other commands or the launcher read, and the variables of a Kubernetes service whose name begins with confab. */
-    private static final Pattern FOREIGN = Pattern.compile(
-            "confab(config|javaopts|timeout|token(file|command)?|keyfile\\d*|url(authority)?|.*port(\\d+(tcp|udp).*)?|.*service(host|port).*)");
+    /** The folded names of the variables of a Kubernetes service whose name begins with confab. */
+    private static final Pattern OF_A_SERVICE =
+            Pattern.compile("confab(.*port(\\d+(tcp|udp).*)?|.*service(host|port).*)");
 
     private final ConnectionSettings settings;
     private final Set<String> read = new HashSet<>();
@@ -39,7 +40,8 @@ public final class CommandOptions implements OptionSource {
                     String name = ConnectionSettings.folded(key);
                     return !read.contains(name)
                             && !read.contains(name.replaceFirst("\\d+$", ""))
-                            && !FOREIGN.matcher(name).matches();
+                            && !CommandLineNames.contains(name)
+                            && !OF_A_SERVICE.matcher(name).matches();
                 })
                 .toList();
     }

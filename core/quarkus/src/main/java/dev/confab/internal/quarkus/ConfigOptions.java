@@ -1,5 +1,6 @@
 package dev.confab.internal.quarkus;
 
+import dev.confab.internal.options.CommandLineNames;
 import dev.confab.internal.options.OptionSource;
 import dev.confab.internal.options.OptionTable;
 import dev.confab.settings.ByteSize;
@@ -57,7 +58,7 @@ final class ConfigOptions implements OptionSource {
                 .filter(name -> !known.contains(loose(name.replaceAll("[\\[_.]\\d+", "")))
                         && !MAP_ENTRY.matcher(name).matches())
                 .filter(name -> !(name.startsWith("CONFAB_")
-                        && OF_A_SERVICE.matcher(loose(name)).matches()))
+                        && (OF_A_SERVICE.matcher(loose(name)).matches() || CommandLineNames.contains(loose(name)))))
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,27 @@ final class ConfigOptionsTest {
                 Map.of("CONFAB_DATA_DIR", "x", "CONFAB_SERVICE_HOST", "x", "CONFAB_PORT_7600_TCP_ADDR", "x"));
 
         assertThat(options.unknown()).containsExactly("CONFAB_DATA_DIR", "confab.seed");
+    }
+
+    @Test
+    void shouldNotNameTheVariablesOfTheCommandLine() {
+        Map<String, String> variables = new HashMap<>();
+        for (String name : List.of(
+                "JAVA_OPTS",
+                "CONFIG",
+                "URL",
+                "URL_AUTHORITY",
+                "TOKEN",
+                "TOKEN_FILE",
+                "TOKEN_COMMAND",
+                "KEY_FILE",
+                "SECRET_FILE",
+                "INSECURE")) {
+            variables.put("CONFAB_" + name, "x");
+        }
+
+        assertThat(options(Map.of("confab.timeout", "1s"), variables).unknown()).containsExactly("confab.timeout");
+        assertThat(options(Map.of(), Map.of("CONFAB_TIMEOUT", "1s")).unknown()).isEmpty();
     }
 
     @Test
