@@ -454,7 +454,8 @@
             <!-- The execution outdated-classes decides what is compiled again. -->
             <useIncrementalCompilation>false</useIncrementalCompilation>
             <compilerArgs>
-              <arg>-Xlint:all,-processing</arg>
+              <!-- OpenFeature's classes have annotations of a library that they do not bring. -->
+              <arg>-Xlint:all,-processing,-classfile</arg>
               <arg>-Werror</arg>
               <!-- StringBuilder instead of invokedynamic, which generates classes at the first use of each concatenation. -->
               <arg>-XDstringConcat=inline</arg>

@@ -18,7 +18,7 @@ public final class FlagText {
         this.oddlyQuoted = oddlyQuoted;
     }
 
-    /** @throws FlagSyntaxException at the first mistake */
+    /** Throws a {@link FlagSyntaxException} at the first mistake. */
     public static FlagText parse(String text) {
         FlagParser parser = new FlagParser(text);
         return new FlagText(parser.rules(), parser.oddlyQuoted());
