@@ -10,7 +10,7 @@ public enum Check {
     AUTHORITY("docs/guide/secure.md#move-to-an-authority"),
     NAMED_VOTERS("docs/guide/secure.md#name-the-voters"),
     GRANTS("docs/guide/secure.md#enforce-grants"),
-    BACKUPS("docs/guide/recover-and-upgrade.md#automatic-backups"),
+    BACKUPS("docs/guide/backups.md#automatic-backups"),
     EXACT_VALUES("docs/reference/spring.md#exact-values");
 
     private final String link;
