@@ -45,7 +45,7 @@ jobs:
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
       - run: .ci/run --all
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: test-logs

@@ -636,10 +636,12 @@ public final class Confab implements AutoCloseable {
     }
 
     /**
-     * Who did what, where, when and why, in all namespaces, newest first, out of what this node remembers; asks nobody. A node that votes
+     * Who did what, where, when and why, in all namespaces, newest first, from this node's history. A node that votes
      * also tells what was refused, by a limit, a rule or a condition: the last thousand that it heard of since its start. What a call itself
-     * refuses, as a key that no cluster takes, gets into no audit. Reads files where the node has a disk.
+     * refuses, as a key that no cluster takes, gets into no audit. Reads files where the node has a disk. With the history on demand, it
+     * may block while it fetches commits from peers.
      *
+     * @throws dev.confab.history.HistoryUnavailableException if the history is on demand, and no peer sends it
      * @throws IllegalStateException where the history is off on this node
      * @throws UncheckedIOException where a file cannot be read
      */

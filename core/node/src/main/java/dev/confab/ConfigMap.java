@@ -294,9 +294,10 @@ public final class ConfigMap extends ConfigView {
     }
 
     /**
-     * This namespace as it was at that revision, out of what this node remembers; asks nobody. Reads files where the node has a
-     * disk, and costs time in proportion to the keys that changed since.
+     * This namespace as it was at that revision, from this node's history. Reads files where the node has a disk, and costs time
+     * in proportion to the keys that changed since. With the history on demand, it may block while it fetches commits from peers.
      *
+     * @throws dev.confab.history.HistoryUnavailableException if the history is on demand, and no peer sends it
      * @throws dev.confab.history.HistoryGoneException where that does not reach back so far; it says how far it does
      * @throws IllegalArgumentException where this node has not come to that revision
      * @throws IllegalStateException where the history is off on this node

@@ -9,6 +9,7 @@ import dev.confab.Overrides;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Token;
 import dev.confab.model.VersionedValue;
+import dev.confab.settings.Decoder;
 import dev.confab.settings.Decoders;
 import dev.confab.settings.Default;
 import dev.confab.settings.Setting;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.json.JsonParserFactory;
 
 final class ReadingExamplesTest {
 
@@ -28,6 +30,8 @@ final class ReadingExamplesTest {
     record Price(
             @Default("EUR") Currency currency,
             @Default("100") int limit) {}
+
+    record Retry(int attempts) {}
 
     private Confab confab;
     private ConfigMap orders;
@@ -76,6 +80,19 @@ final class ReadingExamplesTest {
         Setting<Price> price = orders.bind("price", Price.class, Decoders.of(Currency.class, Currency::getInstance));
 
         assertThat(price.get().currency()).isEqualTo(Currency.getInstance("USD"));
+    }
+
+    @Test
+    void shouldReadJsonAsAnObject() {
+        Decoder<Retry> fromJson = text -> {
+            Map<String, Object> json = JsonParserFactory.getJsonParser().parseMap(text);
+            return new Retry(((Number) json.get("attempts")).intValue());
+        };
+        Setting<Retry> retry = orders.setting("retry", fromJson, new Retry(3));
+
+        orders.put("retry", "{\"attempts\": 5}").join();
+
+        assertThat(retry.get()).isEqualTo(new Retry(5));
     }
 
     @Test
