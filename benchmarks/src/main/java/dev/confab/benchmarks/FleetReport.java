@@ -43,7 +43,7 @@ final class FleetReport {
         }
         Files.createDirectories(HOME);
         String command = "`" + COMMAND + (sizes.isEmpty() ? "" : " " + String.join(" ", sizes)) + "`";
-        Files.writeString(HOME.resolve("fleet.md"), page(command, rows.toString(), chosen));
+        FleetPage.write(section(command, rows.toString(), chosen));
         for (int size : chosen) {
             List<FleetRun> ofSize =
                     runs.stream().filter(run -> run.size() == size).toList();
@@ -73,17 +73,16 @@ final class FleetReport {
                 run.idleBytesPerSecond());
     }
 
-    private static String page(String command, String rows, List<Integer> sizes) {
+    private static String section(String command, String rows, List<Integer> sizes) {
         String plots = String.join(
                 "\n\n",
                 sizes.stream()
                         .map(size -> String.format(Locale.ROOT, "![%,d nodes](fleet-%d.svg)", size, size))
                         .toList());
         return String.format(Locale.ROOT, """
-                # A fleet, simulated
+                ## How a change spreads
 
-                These figures are simulated: the production protocol, thousands of nodes on one thread, virtual time, one seed.
-                The machine is not in them. %s writes this page and the plots.
+                %s writes this section and the plots.
 
                 Entries of %d bytes, latencies of 1 to 50 ms, evenly drawn, connections that keep their order. The membership is
                 given: one roster that all share; each node tells its head to a random one once a second, and gets one back.

@@ -1,8 +1,6 @@
 package dev.confab.benchmarks;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -18,7 +16,6 @@ import java.util.stream.Collectors;
 final class WholeReport {
 
     private static final List<Integer> SIZES = List.of(100, 1_000, 2_000);
-    private static final Path PAGE = Path.of("benchmarks", "whole.md");
     private static final String COMMAND = "java -Xmx8g -jar benchmarks/target/benchmarks.jar whole";
 
     private WholeReport() {}
@@ -40,8 +37,7 @@ final class WholeReport {
         if (isSeedNamed) {
             return;
         }
-        Files.createDirectories(PAGE.getParent());
-        Files.writeString(PAGE, page(sizes, members, commits));
+        FleetPage.write(section(sizes, members, commits));
     }
 
     static String members(WholeRun run) {
@@ -76,14 +72,14 @@ final class WholeReport {
         return rows.toString();
     }
 
-    private static String page(List<String> sizes, StringBuilder members, StringBuilder commits) {
+    private static String section(List<String> sizes, StringBuilder members, StringBuilder commits) {
         return String.format(
                 Locale.ROOT,
                 """
-                # A fleet with everything, simulated
+                ## Everything together
 
-                These figures are simulated: all of gossip as it runs in production, each node with a member table of its own, found
-                through three seeds; virtual time, one seed. The machine is not in them. `%s%s` writes this page.
+                Each node runs all of gossip, with a member table of its own that it finds through three seeds.
+                `%s%s` writes this section.
 
                 Latencies of 1 to 50 ms, evenly drawn, connections that keep their order, **1 %% of all messages lost** in all rows. All
                 nodes start at once. Bytes are what a node sends when nothing happens, with 100 a message for headers and seal. A crash
