@@ -76,6 +76,17 @@ final class ManualTest {
     }
 
     @Test
+    void shouldListEveryPageInTheIndex() {
+        Path index = Repository.ROOT.resolve("docs/README.md");
+        List<Path> listed = LINK.matcher(text(index))
+                .results()
+                .map(link -> index.resolveSibling(link.group(1)))
+                .toList();
+
+        assertThat(files("docs/.+/.+\\.md")).isNotEmpty().isSubsetOf(listed);
+    }
+
+    @Test
     void shouldNameOnlyPagesThatExistInSourcesAndManifests() {
         List<String> missing = files("\\.ci/.*|.*\\.(java|xml|ya?ml|json|properties|html|js|sh)|NOTICE")
                 .flatMap(ManualTest::missingPages)
