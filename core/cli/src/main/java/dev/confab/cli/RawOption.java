@@ -19,13 +19,23 @@ public final class RawOption {
 
     /** Reads the value of a key, up to the size that the cluster allows. */
     public String read(Path file, ClusterClient cluster, String key) {
-        return read(file, cluster.program(), size -> {
+        return read(file, cluster.program(), sizeCheck(cluster, key));
+    }
+
+    /** The same for a value whose last line break does not matter, so it is dropped without a warning. */
+    public String readWithoutAdvice(Path file, ClusterClient cluster, String key) {
+        String text = TextInput.rawValue(file, cluster.program(), sizeCheck(cluster, key));
+        return isGiven ? text : TextInput.trimmed(text);
+    }
+
+    private static IntConsumer sizeCheck(ClusterClient cluster, String key) {
+        return size -> {
             long max = cluster.head().valueBytesMax();
             if (size > max) {
                 throw new RefusedException(Limit.VALUE_BYTES + " allows at most " + max + ", and the value of " + key
                         + " has " + size + " bytes or more; make it smaller or split it");
             }
-        });
+        };
     }
 
     /** Reads a value. {@code requireSize} gets the least size in bytes as a large one is read, and throws if that is too much. */

@@ -37,7 +37,7 @@ public final class TextInput {
      */
     static String value(Path file, ConfabCommand program, IntConsumer requireSize) {
         String text = text(file, program, requireSize);
-        String value = withoutLineBreak(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
+        String value = trimmed(text);
         if (text.endsWith("\n") && value.contains("\n") && !value.endsWith("\n")) {
             program.warn("the last line break of " + name(file)
                     + " is dropped, but programs such as haproxy, ssh and cron need it; add --raw to keep it");
@@ -123,6 +123,11 @@ public final class TextInput {
         } catch (CharacterCodingException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the text without a byte order mark and without one line break at its end. */
+    static String trimmed(String text) {
+        return withoutLineBreak(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
     }
 
     private static String withoutLineBreak(String text) {

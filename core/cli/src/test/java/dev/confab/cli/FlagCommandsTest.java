@@ -74,6 +74,26 @@ final class FlagCommandsTest {
     }
 
     @Test
+    void shouldRefuseASecondSpellingInOneLayer() {
+        done("flag set spelled new-login true");
+
+        Ended refused = run("flag set spelled newLogin false");
+
+        assertThat(refused.exitCode()).isOne();
+        assertThat(refused.err()).contains("has this flag as new-login");
+        done("flag set spelled new-login false");
+        done("flag set spelled/web newLogin true");
+    }
+
+    @Test
+    void shouldReadRulesOfSeveralLinesWithoutAWarning(@TempDir Path home) throws IOException {
+        Path file = Files.writeString(home.resolve("rules.txt"), "\uFEFFtrue for 5%;\r\nfalse\r\n");
+
+        assertThat(done("flag set filed x --file", file.toString()).err()).doesNotContain("line break");
+        assertThat(node.map("filed").toMap()).containsEntry("flags.x", "true for 5%;\r\nfalse");
+    }
+
+    @Test
     void shouldRefuseAListThatNoLayerHas() {
         String rules = "true if id = ${testers}; false";
         done("list put shared testers ann");

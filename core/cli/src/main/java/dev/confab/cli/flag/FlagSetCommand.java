@@ -8,9 +8,11 @@ import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.read.LayerChoice;
 import dev.confab.cli.write.ValueCommand;
+import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.FlagMessages.FlagCheck;
 import dev.confab.internal.api.message.FlagMessages.FlagPage;
 import dev.confab.internal.api.message.FlagMessages.FlagState;
+import dev.confab.internal.api.message.FlagMessages.FlagView;
 import dev.confab.internal.api.message.FlagMessages.TrialBody;
 import dev.confab.internal.flags.FlagSyntaxException;
 import dev.confab.internal.flags.FlagText;
@@ -18,6 +20,7 @@ import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.ValueSyntax;
 import dev.confab.internal.write.FlagWarnings;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -74,6 +77,7 @@ public final class FlagSetCommand extends ValueCommand {
             throw new IllegalArgumentException("nothing was written: the rules have a mistake "
                     + (mayQuote ? e.getMessage() + caret(rules, e.index()) : "at character " + (e.index() + 1)));
         }
+        requireStoredSpelling(cluster);
         List<String> warnings = new ArrayList<>(FlagWarnings.of(namespace, key, rules, isSealed));
         checkLists(cluster, parsed, mayQuote ? rules : "").ifPresent(warnings::add);
 
@@ -81,6 +85,33 @@ public final class FlagSetCommand extends ValueCommand {
         Set<String> omitted = new HashSet<>(warnings);
         ValueSyntax.warning(namespace, key, rules, isSealed).ifPresent(omitted::add);
         return put(cluster, key, rules, new WarningFilter(omitted)).withWarnings(warnings);
+    }
+
+    @Override
+    protected String read(Path file, ClusterClient cluster, String key) {
+        return raw.readWithoutAdvice(file, cluster, key);
+    }
+
+    /** Applications reject a flag that one layer has in two spellings. */
+    private void requireStoredSpelling(ClusterClient cluster) {
+        List<String> stored = storedSpellings(cluster);
+        if (!stored.isEmpty() && !stored.contains(name)) {
+            throw new RefusedException("nothing was written: " + namespace + " has this flag as "
+                    + Escapes.line(stored.get(0)) + "; use that name");
+        }
+    }
+
+    /** Empty if the node cannot list the flag, which must not keep anybody from switching it off. */
+    private List<String> storedSpellings(ClusterClient cluster) {
+        ApiRequest request = ApiRequest.inNamespace("GET", "flags", namespace).withText("name", name);
+        try {
+            return cluster.send(request, FlagPage.class).flags().stream()
+                    .filter(flag -> flag.layer().equals(namespace))
+                    .map(FlagView::name)
+                    .toList();
+        } catch (Problem e) {
+            return List.of();
+        }
     }
 
     /** Throws if a list is surely missing or wrong; returns a warning if that is not known. */
@@ -102,7 +133,8 @@ public final class FlagSetCommand extends ValueCommand {
         }
         String why = Escapes.line(check.why().orElseThrow());
         if (!page.unreadableLayers().isEmpty() || !choice.isComplete()) {
-            return Optional.of("applications reject the flag unless a layer that was not read helps: " + why);
+            return Optional.of(
+                    "applications reject the flag, unless its lists are in a layer that was not read: " + why);
         }
         int index = check.missingLists().stream()
                 .mapToInt(list -> quotable.indexOf("${" + list + "}"))

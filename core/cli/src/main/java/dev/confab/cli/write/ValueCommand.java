@@ -69,7 +69,7 @@ public abstract class ValueCommand extends NamespaceWriteCommand {
             return value;
         }
         if (value == null && file != null) {
-            return raw.read(file, cluster, key);
+            return read(file, cluster, key);
         }
         if (value == null && cluster.sealKey(namespace).isPresent()) {
             return program().console().askSecret(key);
@@ -81,6 +81,10 @@ public abstract class ValueCommand extends NamespaceWriteCommand {
         }
         throw new IllegalArgumentException("a value must be given, or --file with the file that has it, not both;"
                 + " put -- before a value that looks like an option");
+    }
+
+    protected String read(Path file, ClusterClient cluster, String key) {
+        return raw.read(file, cluster, key);
     }
 
     /** Writes the value, and reports it with the warnings that pass the filter. */
