@@ -10,12 +10,16 @@ import java.util.stream.Collectors;
 /** Finds the values that nobody gets, because an earlier rule with the same conditions, or with fewer, takes all their subjects. Pure. */
 final class UnreachedRules {
 
+    /** Comparing rules takes quadratic time, and each write of a flag does it. */
+    static final int COMPARED_CHARS_MAX = 20_000;
+
     private static final int WARNINGS_MAX = 5;
 
     private UnreachedRules() {}
 
     static List<String> warnings(List<Rule> rules) {
-        List<Set<Integer>> conditions = numbered(rules);
+        int chars = rules.stream().mapToInt(rule -> rule.text().length()).sum();
+        List<Set<Integer>> conditions = chars <= COMPARED_CHARS_MAX ? numbered(rules) : List.of();
         List<String> warnings = new ArrayList<>();
         for (int later = 1; later < rules.size() && warnings.size() < WARNINGS_MAX; later++) {
             Rule previous = rules.get(later - 1);
@@ -23,7 +27,7 @@ final class UnreachedRules {
                 warnings.add("nobody gets past rule " + later + ", which matches everybody");
                 break;
             }
-            for (int earlier = 0; earlier < later; earlier++) {
+            for (int earlier = 0; earlier < later && !conditions.isEmpty(); earlier++) {
                 if (conditions.get(later).containsAll(conditions.get(earlier))
                         && takesSubjects(rules.get(earlier), rules.get(later))) {
                     warnings.add(describe(rules, earlier, later));

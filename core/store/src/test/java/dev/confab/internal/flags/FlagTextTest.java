@@ -84,6 +84,16 @@ final class FlagTextTest {
     }
 
     @Test
+    void shouldCompareTheRulesOnlyUpToALength() {
+        String longest = "a for 9%; b for 9%; " + "c".repeat(UnreachedRules.COMPARED_CHARS_MAX - 16);
+
+        assertThat(FlagText.parse(longest).warnings()).hasSize(1);
+        assertThat(FlagText.parse(longest + "c").warnings()).isEmpty();
+        assertThat(FlagText.parse("off; " + longest).warnings())
+                .containsExactly("nobody gets past rule 1, which matches everybody");
+    }
+
+    @Test
     void shouldLimitRulesAndPlaceholders() {
         String rules = "a;".repeat(FlagParser.RULES_MAX);
         String lists = "a if t = x" + ",${list}".repeat(FlagParser.PLACEHOLDERS_MAX);
