@@ -70,6 +70,21 @@ final class FlagsTest {
     }
 
     @Test
+    void shouldRejectASecondSpellingInOneLayer() {
+        web.put(KEY, "true").join();
+
+        long revision = web.put("flags.newLogin", "false").join().revision();
+
+        assertThat(flag.get(ANN)).isTrue();
+        assertThat(confab.status().rejectedValues())
+                .extracting(Rejection::revision)
+                .containsExactly(revision);
+
+        web.remove(KEY).join();
+        assertThat(flag.get(ANN)).isFalse();
+    }
+
+    @Test
     void shouldFollowAListOfEitherFormThroughTheLayers() {
         web.put(KEY, TESTERS).join();
         prod.put("testers", "ann, cy").join();

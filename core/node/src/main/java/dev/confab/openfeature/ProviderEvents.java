@@ -142,8 +142,8 @@ final class ProviderEvents implements LayeredViews.Observer {
         if (phase.get() == Phase.RUNNING) {
             report(state);
             List<String> names = changes.take();
-            lookup.closeRemoved(); // only now: a setting that is being updated stays until the garbage collector
-            // takes it
+            // After take(), because a setting that is closed during its update stays until it is garbage collected.
+            lookup.closeRemoved();
             if (!names.isEmpty()) {
                 emit(
                         ProviderEvent.PROVIDER_CONFIGURATION_CHANGED,

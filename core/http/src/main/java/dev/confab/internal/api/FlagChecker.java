@@ -10,6 +10,8 @@ import dev.confab.internal.flags.Placeholder;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.settings.FlagLists;
+import dev.confab.internal.settings.FlagLookup;
+import dev.confab.internal.text.Passwords;
 import dev.confab.internal.write.FlagWarnings;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +28,7 @@ import java.util.stream.Stream;
  */
 final class FlagChecker {
 
-    /** Of one flag's rules and lists together. */
+    /** The limit for one flag's rules and lists together. */
     static final int FLAG_CHARS_MAX = 4 << 20;
 
     /** After so much work, in characters, a page ends. */
@@ -50,7 +52,7 @@ final class FlagChecker {
     private long flagChars;
     private long reservedChars;
 
-    /** A list is not read for the caller. */
+    /** The caller may not see a list, or it is too large to try. */
     private static final class UnresolvedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -66,16 +68,15 @@ final class FlagChecker {
         this.lists = new FlagLists(values, this::guard);
     }
 
-    static String name(String key) {
-        return key.substring(key.indexOf('.') + 1);
-    }
-
     boolean isSpent() {
         return work > PAGE_WORK;
     }
 
     FlagCheck stored(String key, String text) {
-        if (values.sealedNamespaceOf(key) != null) {
+        List<String> spellings = FlagLookup.spellings(key, values);
+        if (spellings.size() > 1) {
+            return withheld(FlagState.INVALID, FlagText.ambiguity(spellings));
+        } else if (values.sealedNamespaceOf(key) != null) {
             return withheld(FlagState.SEALED, "its rules are sealed");
         }
         begin(text);
@@ -83,7 +84,8 @@ final class FlagChecker {
             return check(key, text, List.of());
         }
         try {
-            if (FlagWarnings.givesOnlyBooleans(FlagText.parse(text))) {
+            if (FlagWarnings.givesOnlyBooleans(FlagText.parse(text))
+                    && Passwords.masked(text).equals(text)) {
                 return check(key, text, List.of());
             }
         } catch (FlagSyntaxException e) {
@@ -128,11 +130,10 @@ final class FlagChecker {
         List<String> unresolved = new ArrayList<>();
         for (Placeholder list : text.placeholders()) {
             try {
-                if (!knownLists.containsKey(list) && !read(list)) {
-                    missing.add(list.key());
-                    faults.add("its list " + list.key() + " has no value; set that key, or write ${" + list.key()
-                            + ":} for a list that may be missing");
-                }
+                knownLists.computeIfAbsent(list, this::read);
+            } catch (FlagLists.MissingListException e) {
+                missing.add(e.key());
+                faults.add(String.valueOf(e.getMessage()));
             } catch (IllegalArgumentException e) {
                 faults.add(String.valueOf(e.getMessage()));
             } catch (UnresolvedException e) {
@@ -153,19 +154,19 @@ final class FlagChecker {
 
     private FlagAnswer answer(String key, FlagText text, TrialSubject tried) {
         FlagRules.Match<String> match = FlagRules.of(
-                        name(key), text, value -> value, list -> Objects.requireNonNull(knownLists.get(list)))
+                        FlagText.nameOf(key),
+                        text,
+                        value -> value,
+                        list -> Objects.requireNonNull(knownLists.get(list)))
                 .match(tried.texts());
         return new FlagAnswer(match.value(), match.reason(), match.rule());
     }
 
-    /** Keeps only the items that the subject has. Returns false if the list is missing. */
-    private boolean read(Placeholder list) {
+    /** Returns only the items that the subject has. */
+    private List<String> read(Placeholder list) {
         work += LIST_WORK;
         Set<String> wanted = subject.map(TrialSubject::values).orElse(Set.of());
-        lists.items(list)
-                .ifPresent(items -> knownLists.put(
-                        list, items.stream().filter(wanted::contains).distinct().toList()));
-        return knownLists.containsKey(list);
+        return lists.items(list).stream().filter(wanted::contains).distinct().toList();
     }
 
     private void guard(String key, String text) {

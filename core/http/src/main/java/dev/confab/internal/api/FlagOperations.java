@@ -7,6 +7,7 @@ import dev.confab.internal.flags.FlagText;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.settings.FlagLookup;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.write.FlagWarnings;
@@ -57,7 +58,9 @@ final class FlagOperations {
         Optional<String> wanted = call.query().find("name").map(FlagText::key).map(KeyGroups::uniform);
         NamePage keys = new NamePage(call, PAGE_FLAGS);
         values.values().forEach((key, value) -> {
-            if (FlagWarnings.isFlag(key) && (wanted.isEmpty() || wanted.get().equals(KeyGroups.uniform(key)))) {
+            if (FlagWarnings.isFlag(key)
+                    && (wanted.isEmpty() || wanted.get().equals(KeyGroups.uniform(key)))
+                    && isRead(key)) {
                 keys.add(key);
             }
         });
@@ -71,11 +74,16 @@ final class FlagOperations {
         return page(flags, keys.next());
     }
 
+    /** False if a higher layer has the flag in another spelling. */
+    private boolean isRead(String key) {
+        return FlagLookup.spellings(key, values).contains(key);
+    }
+
     private FlagView view(String key) {
         String layer = values.layerNameOf(key);
         VersionedValue stored = call.state().namespace(layer).get(key).orElseThrow();
         return new FlagView(
-                FlagChecker.name(key),
+                FlagText.nameOf(key),
                 layer,
                 Optional.of(call.authorship(stored.revision())),
                 call.state().namespace(SystemNamespaces.expiry(layer)).value(key) != null,

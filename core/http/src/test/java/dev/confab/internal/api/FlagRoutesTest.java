@@ -58,6 +58,28 @@ final class FlagRoutesTest extends SharedCluster {
     }
 
     @Test
+    void shouldHideRulesOfBooleansThatContainASecret() {
+        put("prod/inner", "flags.debug", "true if api-token = s3cret; false");
+
+        assertThat(check(admin, "GET flags/prod/inner").state()).isEqualTo(FlagState.HIDDEN);
+    }
+
+    @Test
+    void shouldTryOnlyTheKeysThatAnApplicationReads() {
+        put("prod/spelled", "flags.a-b", "true");
+        put("prod/spelled", "flags.aB", "false");
+        put("prod/spelled", "flags.flags.c", "true");
+        put("prod/spelled/web", "flags.a-b", "true");
+
+        assertThat(page(admin, "POST flag-trials/prod/spelled {}").flags())
+                .extracting(flag -> flag.check().state())
+                .containsExactly(FlagState.INVALID, FlagState.INVALID);
+        assertThat(page(admin, "POST flag-trials/prod/spelled/web {}").flags())
+                .extracting(FlagView::layer)
+                .containsExactly("prod/spelled/web");
+    }
+
+    @Test
     void shouldAnswerARightGuessAtASecretAsAWrongOne() {
         put("prod/oracle", "db.password", "s3cret");
         put("prod/oracle", "alias", "${db.password}");

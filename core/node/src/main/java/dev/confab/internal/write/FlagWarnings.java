@@ -27,13 +27,13 @@ public final class FlagWarnings {
 
     private FlagWarnings() {}
 
-    /** Whether the key is below {@code flags.}, in any spelling, and no item of a list. */
+    /** Whether the key is {@code flags.} in any spelling, followed by the name of a flag. An item of a list is no flag. */
     public static boolean isFlag(String key) {
         int dot = key.indexOf('.');
         return dot >= FlagText.PREFIX.length() - 1
-                && dot < key.length() - 1
                 && "fF-_".indexOf(key.charAt(0)) >= 0 // every write asks, so most keys must cost nothing
                 && !key.contains("[")
+                && FlagText.isName(FlagText.nameOf(key))
                 && KeyGroups.uniform(key).startsWith(FlagText.PREFIX);
     }
 

@@ -24,7 +24,7 @@ sealed interface Condition {
         }
     }
 
-    /** One of the label's values is a number or a version in that order to the bound. */
+    /** One of the label's values is a number or a version, and its comparison with the bound holds. */
     record Compared(String label, Order order, Scale scale, String bound) implements Condition {
 
         @Override

@@ -55,7 +55,7 @@ final class FlagParser {
         return List.copyOf(rules);
     }
 
-    /** The words that begin with a quote which is none here. */
+    /** The words that begin with a single or typographic quote, which is a plain character. */
     List<Token> oddlyQuoted() {
         return oddlyQuoted;
     }

@@ -18,7 +18,7 @@ public final class FlagText {
         this.oddlyQuoted = oddlyQuoted;
     }
 
-    /** Throws a {@link FlagSyntaxException} at the first mistake. */
+    /** Returns the parsed rules, or throws a {@link FlagSyntaxException} at the first mistake. */
     public static FlagText parse(String text) {
         FlagParser parser = new FlagParser(text);
         return new FlagText(parser.rules(), parser.oddlyQuoted());
@@ -26,11 +26,26 @@ public final class FlagText {
 
     /** Returns the key of the flag with that name. */
     public static String key(String name) {
-        if (name.isBlank() || name.startsWith(PREFIX)) {
+        if (!isName(name)) {
             throw new IllegalArgumentException(
-                    "the name of a flag must be like new-login, neither empty nor with " + PREFIX + " in front");
+                    "the name of a flag must be like new-login; it cannot be empty or begin with \"" + PREFIX + "\"");
         }
         return PREFIX + name;
+    }
+
+    /** Whether a flag can have that name. */
+    public static boolean isName(String name) {
+        return !name.isBlank() && !name.startsWith(PREFIX);
+    }
+
+    /** Returns the name of the flag with that key, however the key spells the prefix. */
+    public static String nameOf(String key) {
+        return key.substring(key.indexOf('.') + 1);
+    }
+
+    /** Says why a flag is rejected if one layer has it under all these keys. */
+    public static String ambiguity(List<String> keys) {
+        return keys.get(0) + " and " + keys.get(1) + " are the same flag; remove one of them";
     }
 
     /** The text of each rule, as it was written. */
@@ -56,7 +71,7 @@ public final class FlagText {
                 .toList();
     }
 
-    /** What is valid, but may not be meant. */
+    /** Describes what is valid, but probably not intended. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(UnreachedRules.warnings(rules));
         oddlyQuoted.stream()

@@ -20,7 +20,7 @@ record Items(Set<String> texts, List<String> prefixes, List<String> suffixes, Li
             return this;
         }
         Set<String> all = new HashSet<>(texts);
-        // A comma too many must not let in everybody whose id is empty.
+        // A stray comma must not match everybody whose id is empty.
         lists.forEach(list ->
                 read.apply(list).stream().filter(item -> !item.isEmpty()).forEach(all::add));
         return new Items(all, prefixes, suffixes, List.of());

@@ -9,7 +9,7 @@ record Positions(long salt) {
     /** One for each 0.01 %. */
     static final int COUNT = 10_000;
 
-    /** That of a subject without an id, or without the label that takes its place. */
+    /** The position of a subject that lacks the id or label which the share goes by. */
     static final int NONE = -1;
 
     /** All spellings of the name give the same positions. */

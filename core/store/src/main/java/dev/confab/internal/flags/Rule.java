@@ -15,7 +15,7 @@ record Rule(String text, List<Share> shares, String by, List<Condition> conditio
     /** The value of those whose position is at least {@code from}, and below {@code to}. */
     record Share(Token value, int from, int to) {
 
-        /** Only such a one matches a subject without a position. */
+        /** Whether it is 100 %. No other share matches a subject without a position. */
         boolean isWhole() {
             return to - from == Positions.COUNT;
         }

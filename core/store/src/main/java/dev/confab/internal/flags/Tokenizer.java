@@ -7,7 +7,7 @@ final class Tokenizer {
 
     private static final String SIGNS = ";,=!<>%()";
 
-    /** With those that editors and chats put in. Listed, because the JDK's tables change between releases. */
+    /** Includes the blanks that editors and chat programs insert. They are listed because the JDK's tables change between releases. */
     private static final String BLANKS = " \t\n\r\f\u00a0\u2007\u2009\u2028\u2029\u202f\u3000\ufeff";
 
     private static final String OPEN = "${";

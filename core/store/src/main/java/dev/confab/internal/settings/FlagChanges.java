@@ -27,7 +27,8 @@ public final class FlagChanges {
     private record Inputs(Resolution.Asked asked, Map<String, String> texts) {
 
         static Inputs of(String key, LayeredValues values) {
-            FlagDefinition<String> definition = new FlagDefinition<>(nameOf(key), TypeDecoder.of(String.class));
+            FlagDefinition<String> definition =
+                    new FlagDefinition<>(FlagText.nameOf(key), TypeDecoder.of(String.class));
             Resolution.Asked asked = ResolvedValue.once(definition, values).asked();
             return new Inputs(asked, textsAt(asked, values));
         }
@@ -56,7 +57,7 @@ public final class FlagChanges {
         this.byKey = inputs(view.present(), Map.of());
     }
 
-    /** Returns the sorted names of the flags that came, went or changed since the last call, once the bound ones show that. */
+    /** Returns the sorted names of the flags that were added, removed or changed since the last call. Waits until bound flags are updated. */
     public List<String> take() {
         Map<String, Inputs> before = byKey;
         Map<String, Inputs> now = inputs(view.present(), before);
@@ -65,7 +66,7 @@ public final class FlagChanges {
                 .collect(Collectors.toCollection(TreeSet::new));
         awaitBoundFlags(keys);
         byKey = now;
-        return keys.stream().map(FlagChanges::nameOf).toList();
+        return keys.stream().map(FlagText::nameOf).toList();
     }
 
     private void awaitBoundFlags(Set<String> keys) {
@@ -78,15 +79,11 @@ public final class FlagChanges {
         Map<String, Inputs> inputs = new HashMap<>();
         values.values().keysLike(KeyGroups.uniform(FlagText.PREFIX)).values().stream()
                 .flatMap(List::stream)
-                .filter(key -> !nameOf(key).isBlank() && !nameOf(key).startsWith(FlagText.PREFIX))
+                .filter(key -> FlagText.isName(FlagText.nameOf(key)))
                 .forEach(key -> {
                     Inputs known = before.get(key);
                     inputs.put(key, known != null && known.isCurrent(values) ? known : Inputs.of(key, values));
                 });
         return inputs;
-    }
-
-    private static String nameOf(String key) {
-        return key.substring(key.indexOf('.') + 1);
     }
 }

@@ -2,9 +2,10 @@ package dev.confab.internal.settings;
 
 import dev.confab.internal.flags.FlagRules;
 import dev.confab.internal.flags.FlagText;
-import dev.confab.internal.flags.Placeholder;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.seal.WithheldException;
+import dev.confab.internal.settings.FlagLists.BrokenListException;
+import dev.confab.internal.settings.FlagLists.MissingListException;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param flag its name, without the prefix
  */
 record FlagDefinition<T>(String flag, TypeDecoder<T> type) implements SettingDefinition<FlagRules<T>> {
-
-    private static final TypeDecoder<List<String>> LIST = TypeDecoder.listOf(TypeDecoder.of(String.class));
 
     @Override
     public String name() {
@@ -29,16 +28,19 @@ record FlagDefinition<T>(String flag, TypeDecoder<T> type) implements SettingDef
         if (found.isEmpty()) {
             return new Resolution.Unset<>();
         }
-        String key = found.contains(name()) ? name() : found.get(0);
+        String key = found.get(0);
+        if (found.size() > 1) { // even if one is the exact name, or the answer would depend on the reader's spelling
+            BindingError both = new BindingError(key, FlagText.ambiguity(found), found.subList(1, found.size()));
+            return new Resolution.Failed<>(List.of(both), Set.of(key));
+        }
         try {
-            KeyDefinition.requireOneSpelling(name(), found);
             if (texts.isEmptyVariable(key)) {
                 return failed(key, BindingError.NOTHING);
             }
             return new Resolution.Made<>(rules(key, texts), texts.origin(key));
-        } catch (BrokenList e) {
-            return new Resolution.Failed<>(e.failed.faults(), e.failed.spoilt());
-        } catch (MissingList e) {
+        } catch (BrokenListException e) {
+            return new Resolution.Failed<>(e.failed().faults(), e.failed().spoilt());
+        } catch (MissingListException e) {
             return missing(key, e, texts.secrets().secretIn(key));
         } catch (IllegalArgumentException e) {
             return failed(key, BindingError.reason(e, texts.secrets().secretIn(key)));
@@ -48,19 +50,19 @@ record FlagDefinition<T>(String flag, TypeDecoder<T> type) implements SettingDef
     private FlagRules<T> rules(String key, EffectiveTexts texts) {
         return FlagRules.of(flag, FlagText.parse(texts.unresolved(key)), type::decode, list -> {
             texts.secrets().onNamedIn(key, list.key());
-            return items(list, texts);
+            return FlagLists.read(list, texts);
         });
     }
 
-    /** Both keys are at fault, so that whoever has removed the list is told too. Sealed rules do not name it. */
-    private Resolution<FlagRules<T>> missing(String key, MissingList list, @Nullable String secret) {
+    /** Both keys are at fault, so that whoever removed the list is notified too. For sealed rules, the list is not named. */
+    private Resolution<FlagRules<T>> missing(String key, MissingListException list, @Nullable String secret) {
         if (secret != null) {
             return failed(key, WithheldException.reason("one of its lists has no value", secret));
         }
         return new Resolution.Failed<>(
                 List.of(
                         new BindingError(key, BindingError.reason(list)),
-                        new BindingError(list.key, "it has no value, but " + key + " needs this list")),
+                        new BindingError(list.key(), "it has no value, but " + key + " needs this list")),
                 Set.of(key));
     }
 
@@ -68,47 +70,9 @@ record FlagDefinition<T>(String flag, TypeDecoder<T> type) implements SettingDef
         return new Resolution.Failed<>(List.of(new BindingError(key, reason)), Set.of(key));
     }
 
-    /** Reads a list as a setting would, in either form. */
-    private static List<String> items(Placeholder list, EffectiveTexts texts) {
-        String key = list.key();
-        Resolution<List<String>> items = KeyDefinition.makeOfParts(key, LIST.part(), texts);
-        if (items instanceof Resolution.Made<List<String>> made) {
-            return made.value();
-        } else if (items instanceof Resolution.Failed<List<String>> failed) {
-            throw new BrokenList(failed);
-        }
-        return list.fallback().map(LIST::decode).orElseThrow(() -> new MissingList(key));
-    }
-
     /** Rules may have thousands of items. */
     @Override
     public boolean isLight(LayeredValues present) {
         return false;
-    }
-
-    /** The list's own keys are at fault. */
-    private static final class BrokenList extends IllegalArgumentException {
-
-        private static final long serialVersionUID = 1L;
-
-        private final transient Resolution.Failed<?> failed;
-
-        BrokenList(Resolution.Failed<?> failed) {
-            super("its list cannot be read: " + failed.faults().get(0));
-            this.failed = failed;
-        }
-    }
-
-    private static final class MissingList extends IllegalArgumentException {
-
-        private static final long serialVersionUID = 1L;
-
-        private final String key;
-
-        MissingList(String key) {
-            super("its list " + key + " has no value; set that key, or write ${" + key
-                    + ":} for a list that may be missing");
-            this.key = key;
-        }
     }
 }

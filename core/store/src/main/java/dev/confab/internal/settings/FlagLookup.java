@@ -34,7 +34,7 @@ public final class FlagLookup {
 
     public record Found<T>(Flag<T> flag) implements Result<T> {}
 
-    /** Holds only for those values. It is kept so that long rules are not parsed again at each read. */
+    /** Valid only for those values. It is cached so that long rules are not parsed again at each read. */
     public record Failed<T>(Problem problem, String reason, WeakReference<LayeredValues> values) implements Result<T> {}
 
     private record Key(String uniform, Class<?> type) {}
@@ -67,7 +67,12 @@ public final class FlagLookup {
 
     /** Whether a layer or a rollout has that flag's key, with whatever text. */
     public boolean exists(String name) {
-        return !name.isBlank() && !name.startsWith(FlagText.PREFIX) && hasKey(FlagText.key(name), view.present());
+        return FlagText.isName(name) && hasKey(FlagText.key(name), view.present());
+    }
+
+    /** Returns the spellings of a flag's key in the highest layer that has one. An application reads no others. */
+    public static List<String> spellings(String key, LayeredValues values) {
+        return new EffectiveTexts(values).spellings(key);
     }
 
     private <T> Result<T> bindIfFitting(String name, Class<T> type, T unset, LayeredValues values) {
@@ -117,8 +122,7 @@ public final class FlagLookup {
     }
 
     private static boolean hasKey(String key, LayeredValues values) {
-        return variants(values)
-                .anyMatch(each -> !new EffectiveTexts(each).spellings(key).isEmpty());
+        return variants(values).anyMatch(each -> !spellings(key, each).isEmpty());
     }
 
     private static List<ResolvedValue<?>> resolve(String name, Class<?> type, LayeredValues values) {

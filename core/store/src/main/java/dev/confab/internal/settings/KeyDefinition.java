@@ -48,7 +48,10 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
         }
         String one = found.contains(key) ? key : found.get(0);
         try {
-            requireOneSpelling(key, found);
+            if (found.size() > 1 && !found.contains(key)) {
+                throw new IllegalArgumentException(
+                        "expected one of " + one + " and " + found.get(1) + ", both are set");
+            }
             if (!type.isText() && texts.isEmptyVariable(one)) {
                 throw new IllegalArgumentException(BindingError.NOTHING);
             }
@@ -57,13 +60,6 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
             return new Resolution.Made<>(value, texts.origin(one));
         } catch (IllegalArgumentException e) {
             return new Resolution.Failed<>(List.of(new BindingError(one, BindingError.reason(e))), Set.of(one));
-        }
-    }
-
-    static void requireOneSpelling(String key, List<String> found) {
-        if (found.size() > 1 && !found.contains(key)) {
-            throw new IllegalArgumentException(
-                    "expected one of " + found.get(0) + " and " + found.get(1) + ", both are set");
         }
     }
 

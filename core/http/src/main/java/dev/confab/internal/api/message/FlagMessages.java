@@ -22,10 +22,10 @@ public interface FlagMessages {
             FlagCheck check) {}
 
     /**
-     * What the node makes of a text.
+     * The result of checking the text of a flag.
      *
      * @param lines one for each rule; the whole text if it cannot be parsed
-     * @param why the state is not {@code VALID}
+     * @param why the reason why the state is not {@code VALID}
      * @param index of a mistake in the text, from 0
      */
     record FlagCheck(
