@@ -136,7 +136,7 @@ final class ClientStartTest {
     @Test
     void shouldNotBeIsolatedBeforeAPollHasFailed() throws IOException {
         cluster.start(withDisk()).close();
-        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Confab client = cluster.launch(withDisk().client(cluster.orders("127.0.0.1:" + silent.getLocalPort())));
 
             assertThat(await().until(client::connection, state -> state != Connection.JOINING))

@@ -52,7 +52,7 @@ public final class ClientChecks {
         requireProtected(client.url(), options.protection().isInsecure(), Name.INSECURE);
     }
 
-    /** @param insecureOption how the user allows plain HTTP: a text or a {@link Name} */
+    /** Refuses plain HTTP beyond this machine. The message names the option that allows it: a text or a {@link Name}. */
     public static void requireProtected(URI url, boolean isInsecure, Object insecureOption) {
         if (ApiUrl.isPlain(url) && !isInsecure && !ApiUrl.isLoopback(url)) {
             throw OptionMessage.illegalArgument(

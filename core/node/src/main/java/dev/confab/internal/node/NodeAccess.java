@@ -12,7 +12,7 @@ public interface NodeAccess {
 
     Instance instance(Object confab);
 
-    /** @throws UnsupportedOperationException on a client */
+    /** As {@link Instance#node}, which a client refuses. */
     default Node node(Object confab) {
         return instance(confab).node();
     }

@@ -38,6 +38,8 @@ public final class FlagRules<T> {
     }
 
     /**
+     * Decodes the values of those rules, and reads their lists.
+     *
      * @param name without {@link FlagText#PREFIX}
      * @param lists is asked once for each; what it throws is passed on
      * @throws FlagSyntaxException if the decoder refuses a value

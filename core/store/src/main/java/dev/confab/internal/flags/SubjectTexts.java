@@ -27,7 +27,7 @@ public final class SubjectTexts {
         this.rest = rest;
     }
 
-    /** @param hash {@link AudienceHash#of} the id */
+    /** Takes the id with its {@link AudienceHash#of hash}. */
     public static SubjectTexts ofId(String id, long hash) {
         return new SubjectTexts(ID, id, hash, NONE);
     }
