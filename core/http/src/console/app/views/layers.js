@@ -29,7 +29,7 @@ export function useLayers({ ns, layers: chosen }) {
     const query = { namespaceName: ns };
     const { data, error } = useApi('LayerLists', 'layer-lists/-', { query, everyMillis: SURVEY_MILLIS, dependsOn: ns });
     const id = JSON.stringify([ns, session.value.token]);
-    last = data ? { id, running: data } : last;
+    last = data?.lists ? { id, running: data } : last; // a malformed answer would break each later visit
     const running = last?.id === id && !error ? last.running : undefined;
     const parents = usual(ns);
     /** @param {Layers['source']} source */
