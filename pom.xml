@@ -100,6 +100,8 @@
     <!-- The same order in every clone. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
 
+    <confab.warnings>all,-processing</confab.warnings>
+
     <!-- Set by the modules whose classes are rewritten, see CONTRIBUTING.md. -->
     <confab.desugar.phase>none</confab.desugar.phase>
 
@@ -454,8 +456,7 @@
             <!-- The execution outdated-classes decides what is compiled again. -->
             <useIncrementalCompilation>false</useIncrementalCompilation>
             <compilerArgs>
-              <!-- OpenFeature's classes have annotations of a library that they do not bring. -->
-              <arg>-Xlint:all,-processing,-classfile</arg>
+              <arg>-Xlint:${confab.warnings}</arg>
               <arg>-Werror</arg>
               <!-- StringBuilder instead of invokedynamic, which generates classes at the first use of each concatenation. -->
               <arg>-XDstringConcat=inline</arg>

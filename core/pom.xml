@@ -15,6 +15,8 @@
   <description>Dynamic configuration embedded in the application: agreement, replica, watches.</description>
 
   <properties>
+    <!-- OpenFeature's classes have annotations of a library that they do not bring. -->
+    <confab.warnings>all,-processing,-classfile</confab.warnings>
     <confab.module>dev.confab</confab.module>
     <!-- The sources are in the parts; see the execution sources-of-the-parts. -->
     <maven.source.skip>true</maven.source.skip>

@@ -16,6 +16,8 @@
   <description>A running node and its API: writes, the leader, voters, rollouts, health and metrics.</description>
 
   <properties>
+    <!-- OpenFeature's classes have annotations of a library that they do not bring. -->
+    <confab.warnings>all,-processing,-classfile</confab.warnings>
     <confab.desugar.phase>process-test-classes</confab.desugar.phase>
     <confab.tests.concurrent>true</confab.tests.concurrent>
     <confab.tests.forks>4</confab.tests.forks>

@@ -16,6 +16,8 @@
   <description>Spring Boot: starts a node, and brings its values to properties and beans.</description>
 
   <properties>
+    <!-- OpenFeature's classes have annotations of a library that they do not bring. -->
+    <confab.warnings>all,-processing,-classfile</confab.warnings>
     <!-- For the execution spring-cloud only. -->
     <spring-cloud-config.version>5.0.5</spring-cloud-config.version>
     <spring-cloud-gateway.version>5.0.5</spring-cloud-gateway.version>
