@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code confab node} takes all flags, variables and properties of the Compose file and the systemd unit. No node starts. */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(OS.WINDOWS) // the READMEs' openssl command needs sh
 final class DeploymentExamplesTest {
 
     private static final Path EXAMPLES = Path.of("../../examples");
