@@ -42,22 +42,22 @@
 
     <!-- What we run on. -->
     <atomix.version>3.1.12</atomix.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <guava.version>33.8.0-jre</guava.version>
-    <jackson.version>3.2.4</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <json-schema.version>1.9.1</json-schema.version>
     <jspecify.version>1.0.1</jspecify.version>
     <kryo4.version>4.0.3</kryo4.version>
     <kryo5.version>5.6.2</kryo5.version>
     <netty.version>4.2.22.Final</netty.version>
-    <micrometer.version>1.16.10</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <objenesis.version>3.6</objenesis.version>
-    <openfeature.version>1.22.0</openfeature.version>
+    <openfeature.version>1.23.0</openfeature.version>
     <picocli.version>4.7.7</picocli.version>
     <quarkus.version>3.33.2</quarkus.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -65,15 +65,15 @@
     <spring-boot.version>4.2.1</spring-boot.version>
 
     <!-- What we build and test with. -->
-    <asm.version>9.10.1</asm.version>
+    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <error-prone.version>2.53.0</error-prone.version>
     <fabric8.version>8.0.0</fabric8.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.5</junit.version>
     <log4j.version>2.26.1</log4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <nullaway.version>0.14.4</nullaway.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <spring-framework.version>7.1.1</spring-framework.version>
@@ -420,6 +420,7 @@
   </dependencyManagement>
 
   <build>
+    <!-- Newer releases of several of these plugins require Maven 3.9, and the README promises 3.8. -->
     <pluginManagement>
       <plugins>
         <plugin>
@@ -445,7 +446,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -836,7 +837,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>

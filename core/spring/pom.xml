@@ -19,11 +19,11 @@
     <!-- OpenFeature's classes have annotations of a library that they do not bring. -->
     <confab.warnings>all,-processing,-classfile</confab.warnings>
     <!-- For the execution spring-cloud only. -->
-    <spring-cloud-config.version>5.0.5</spring-cloud-config.version>
-    <spring-cloud-gateway.version>5.0.5</spring-cloud-gateway.version>
-    <spring-cloud-openfeign.version>5.0.4</spring-cloud-openfeign.version>
+    <spring-cloud-config.version>5.1.1</spring-cloud-config.version>
+    <spring-cloud-gateway.version>5.1.1</spring-cloud-gateway.version>
+    <spring-cloud-openfeign.version>5.1.1</spring-cloud-openfeign.version>
     <resilience4j.version>2.4.0</resilience4j.version>
-    <spring-cloud.boot.version>4.1.2</spring-cloud.boot.version>
+    <spring-cloud.boot.version>4.2.1</spring-cloud.boot.version>
   </properties>
 
   <dependencies>
@@ -176,7 +176,7 @@
               <test>SpringCloudTest, LiveEqualsFreshTest, OldClientComparisonTest</test>
               <reportNameSuffix>spring-cloud</reportNameSuffix>
               <argLine>${confab.tests.jvm} -Dconfab.spring-cloud=true -Dspring.cloud.config.enabled=false -Dsimulation.seeds=1</argLine>
-              <!-- Spring Cloud runs on a Boot that it supports, not on the newest. -->
+              <!-- Spring Cloud runs on a Boot that it supports, which is not always the newest. -->
               <classpathDependencyExcludes>
                 <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
                 <classpathDependencyExclude>org.springframework.boot:*</classpathDependencyExclude>

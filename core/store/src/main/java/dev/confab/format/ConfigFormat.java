@@ -62,7 +62,7 @@ public enum ConfigFormat {
     },
 
     /** {@code .json}, one object; reading needs the core of Jackson 3 on the class path. */
-    JSON("tools.jackson.core.json.JsonFactory", "tools.jackson.core:jackson-core:3.2.4") {
+    JSON("tools.jackson.core.json.JsonFactory", "tools.jackson.core:jackson-core:3.3.1") {
         @Override
         List<Document> documents(SourceText source) {
             return JsonReader.read(source);

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks that the optional AWS SDK is there, before any class that names it is loaded. */
 public final class AwsSdk {
 
-    private static final String LIBRARY = "software.amazon.awssdk:s3, sts and url-connection-client, version 2.59.7";
+    private static final String LIBRARY = "software.amazon.awssdk:s3, sts and url-connection-client, version 2.61.7";
 
     /** Without sts, the SDK would skip a pod's web identity in silence, and use the role of its machine. */
     private static final List<String> CLASSES =
