@@ -1145,6 +1145,12 @@
             <artifactId>central-publishing-maven-plugin</artifactId>
             <version>0.12.0</version>
             <extensions>true</extensions>
+            <configuration>
+              <!-- It is no library, and its jar and archives would be most of the bundle. -->
+              <excludeArtifacts>
+                <excludeArtifact>confab-cli</excludeArtifact>
+              </excludeArtifacts>
+            </configuration>
           </plugin>
         </plugins>
       </build>
