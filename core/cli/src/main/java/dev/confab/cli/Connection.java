@@ -75,7 +75,7 @@ public record Connection(ConfabOptions options, String place, Duration timeout) 
         boolean isProtected = protect(options, settings);
         String listen = settings.findSaid("listen")
                 .or(() -> discovery.map(ListenAddress::towardsDiscovered))
-                .orElseGet(() -> ListenAddress.towards(seeds.get(0)));
+                .orElseGet(() -> ListenAddress.towards(seeds));
         if (!isProtected && !ListenAddress.isLoopback(listen)) {
             throw new IllegalArgumentException("a cluster beyond this machine uses TLS: give --tls-certificate,"
                     + " --tls-key and --tls-authority; or --insecure if this one does not");

@@ -6,6 +6,8 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Where a command listens for the nodes, which connect back to it. Asks the resolver, so it may block. */
 public final class ListenAddress {
@@ -13,22 +15,26 @@ public final class ListenAddress {
     private ListenAddress() {}
 
     /**
-     * Returns the address from which this machine would send to that seed, and a free port.
+     * Returns the address from which this machine would send to the first seed that has a route, and a free port. The name of a stopped
+     * container or pod does not resolve.
      *
-     * @throws IllegalArgumentException if no way leads there
+     * @throws IllegalArgumentException if no seed has a route
      */
-    static String towards(String seed) {
-        try {
-            return towards(Address.parse(seed.substring(seed.indexOf('=') + 1)));
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    "a seed must be a host that can be reached from here, was " + seed + " (" + e.getMessage() + ")",
-                    e);
+    static String towards(List<String> seeds) {
+        List<String> failures = new ArrayList<>();
+        for (String seed : seeds) {
+            try {
+                return towards(Address.parse(seed.substring(seed.indexOf('=') + 1)));
+            } catch (IOException e) {
+                failures.add(seed + " (" + e.getMessage() + ")");
+            }
         }
+        throw new IllegalArgumentException(
+                "a seed must be a host that can be reached from here, was " + String.join(", ", failures));
     }
 
     /**
-     * As {@link #towards(String)}, for the name of a discovery.
+     * As {@link #towards(List)}, for the name of a discovery.
      *
      * @throws NotJoinedException if it has no address, as a headless service without pods
      */

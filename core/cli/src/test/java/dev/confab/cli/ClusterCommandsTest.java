@@ -41,6 +41,15 @@ final class ClusterCommandsTest {
     }
 
     @Test
+    void shouldJoinAlthoughTheFirstSeedDoesNotResolve() {
+        String seeds = "stopped.invalid:7600," + shop.node().status().address();
+
+        assertThat(shop.run("get", "--seeds", seeds).exitCode()).isZero();
+        assertThat(shop.run("get", "--seeds", "stopped.invalid:7600").err())
+                .contains("a seed must be a host that can be reached from here, was stopped.invalid:7600 (");
+    }
+
+    @Test
     void shouldPrintChangesAsTheyCome() {
         // given
         CompletableFuture<Ended> watching =
