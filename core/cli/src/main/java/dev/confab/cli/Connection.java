@@ -9,6 +9,8 @@ import dev.confab.cli.sealing.KeyFiles;
 import dev.confab.gossip.DnsDiscovery;
 import dev.confab.gossip.transport.ClusterSecret;
 import dev.confab.gossip.transport.Tls;
+import dev.confab.gossip.wire.Epoch;
+import dev.confab.gossip.wire.Head;
 import dev.confab.internal.api.LocalApi;
 import dev.confab.internal.options.OptionGroups;
 import java.nio.file.Path;
@@ -159,12 +161,15 @@ public record Connection(ConfabOptions options, String place, Duration timeout) 
         if (status.problem().isPresent()) {
             return "";
         }
-        boolean hasPeers =
-                status.peers().stream().anyMatch(peer -> peer.lastHeard().isPresent());
-        return hasPeers && status.leader().isEmpty()
-                ? "nodes answer, but no leader does; confab status with a longer --timeout names the silent voters, and confab recover"
-                        + " helps if a majority of them is lost for good; "
-                : "check that it runs and can be reached from here, past any firewall, proxy or sidecar; ";
+        List<Head> heads =
+                status.peers().stream().flatMap(peer -> peer.head().stream()).toList();
+        if (heads.isEmpty() || status.leader().isPresent()) {
+            return "check that it runs and can be reached from here, past any firewall, proxy or sidecar; ";
+        }
+        return heads.stream().allMatch(head -> head.epoch().equals(Epoch.NONE))
+                ? "nodes answer, but none of them is in a cluster yet; "
+                : "nodes answer, but no leader does; confab status with a longer --timeout names the silent voters, and confab recover"
+                        + " helps if a majority of them is lost for good; ";
     }
 
     static void removeShutdownHook(Thread hook) {

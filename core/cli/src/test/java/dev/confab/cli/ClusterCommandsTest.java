@@ -2,18 +2,23 @@ package dev.confab.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
 import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.fixtures.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What concerns the nodes, and what a command says if they do not answer. */
 @Tag("slow")
@@ -101,6 +106,26 @@ final class ClusterCommandsTest {
             assertThat(ended.err())
                     .startsWith("no cluster let this command in at " + seed)
                     .hasLineCount(1);
+        }
+    }
+
+    @Test
+    void shouldNotAdviseToRecoverAClusterThatWasNeverFounded(@TempDir Path home) {
+        List<String> seeds = FreePorts.addresses(2);
+        try (Confab first = Confab.start(ConfabOptions.builder()
+                .cluster("unfounded")
+                .listen(seeds.get(0))
+                .seeds(seeds)
+                .dataDirectory(home)
+                .build())) {
+            String[] status = {"status", "--cluster=unfounded", "--seeds=" + String.join(",", seeds), "--timeout=3s"};
+
+            Awaitility.await()
+                    .atMost(ShopCluster.PATIENCE)
+                    .untilAsserted(() -> assertThat(shop.run(status).err())
+                            .contains("none of them is in a cluster yet", "waits for: seed " + seeds.get(1))
+                            .doesNotContain("recover"));
+            assertThat(first.status().isReady()).isFalse();
         }
     }
 

@@ -58,7 +58,7 @@ public final class RecentView {
         return writer.sync(deadline).handle((outcome, failure) -> {
             if (failure instanceof IndeterminateWriteException) {
                 throw new NoQuorumException(
-                        "nothing was written: no leader answered within the deadline; try again, and see status().problem() if this lasts",
+                        "nothing was written: no leader answered within the deadline; try again, and see confab status or status().problem() if this lasts",
                         failure.getCause());
             } else if (failure != null) {
                 throw new CompletionException(failure);
