@@ -62,11 +62,11 @@ final class ProductionCommandTest {
 
     @Test
     void shouldPassOnlyOnceNoCertificateIsAnAuthority() throws IOException {
-        // given voters that lack nothing, but also trust their own certificate
+        // given voters that lack nothing, but hold the key of an authority that they trust
         Path backups = Files.createDirectory(home.resolve("backups"));
         String authority = Files.readString(TestAuthority.authority());
         Path trusted = Files.writeString(
-                home.resolve("trusted.pem"), authority + Files.readString(TestAuthority.certificate(VOTER)));
+                home.resolve("trusted.pem"), authority + Files.readString(TestAuthority.authorityWithKeyOf(VOTER)));
         Tls tls = Tls.pem(TestAuthority.certificate(VOTER), TestAuthority.key(VOTER), trusted)
                 .voters(VOTER);
         AtomicInteger zones = new AtomicInteger();
@@ -90,14 +90,15 @@ final class ProductionCommandTest {
             assertThat(failed.exitCode()).isOne();
             assertThat(failed.out()).containsOnlyOnce("missing").containsPattern("missing +authority");
 
-            // when
-            Files.writeString(trusted, authority);
+            // when they trust their own issued certificate instead, as if one file were key store and trust store
+            Files.writeString(trusted, authority + Files.readString(TestAuthority.certificate(VOTER)));
 
             // then
             await().atMost(ShopCluster.PATIENCE).untilAsserted(() -> {
                 Ended passed = run(admin, "status --production --json");
                 assertThat(passed.out())
-                        .startsWith("{\"passes\":true,\"checks\":[{\"check\":\"voters\",\"state\":\"ok\"");
+                        .startsWith("{\"passes\":true,\"checks\":[{\"check\":\"voters\",\"state\":\"ok\"")
+                        .contains("no node's certificate is an authority");
                 assertThat(passed.exitCode()).isZero();
             });
             assertThat(run(admin, "access enforce --yes").err()).doesNotContain("authority");

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -75,13 +76,24 @@ public final class KeyMaterial {
     /** Whether this node holds the key of an authority that it trusts, as when all nodes share one self-signed certificate. */
     public boolean isOwnAuthority() {
         byte[] own = certificate().getPublicKey().getEncoded();
-        return Arrays.stream(authorities.getAcceptedIssuers())
+        return trustedAuthorities()
                 .anyMatch(
                         authority -> Arrays.equals(own, authority.getPublicKey().getEncoded()));
     }
 
-    public int authorityCount() {
-        return authorities.getAcceptedIssuers().length;
+    public long authorityCount() {
+        return trustedAuthorities().count();
+    }
+
+    /**
+     * Leaves out issued certificates that can issue no others, such as the node's own if one file is key store and trust store. The JDK
+     * lets every certificate before version 3 issue others.
+     */
+    private Stream<X509Certificate> trustedAuthorities() {
+        return Arrays.stream(authorities.getAcceptedIssuers())
+                .filter(trusted -> trusted.getBasicConstraints() >= 0
+                        || trusted.getVersion() < 3
+                        || trusted.getSubjectX500Principal().equals(trusted.getIssuerX500Principal()));
     }
 
     public Expiry expiry() {
