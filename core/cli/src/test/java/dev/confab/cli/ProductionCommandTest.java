@@ -8,6 +8,7 @@ import dev.confab.ClientOptions;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.fixtures.FreePorts;
 import dev.confab.gossip.transport.Tls;
 import dev.confab.internal.local.BeanContainer;
 import dev.confab.internal.node.NodeAccess;
@@ -102,6 +103,25 @@ final class ProductionCommandTest {
                 assertThat(passed.exitCode()).isZero();
             });
             assertThat(run(admin, "access enforce --yes").err()).doesNotContain("authority");
+
+            // when a node joins that has the voters' certificate and could get a vote, but has no backups
+            try (Confab application = Confab.start(ConfabOptions.builder()
+                    .cluster("test")
+                    .node("orders-1")
+                    .listen(FreePorts.address())
+                    .seeds(cluster.addresses())
+                    .dataDirectory(home.resolve("orders-1"))
+                    .tls(tls)
+                    .build())) {
+                application.awaitReady(ShopCluster.PATIENCE);
+
+                // then
+                await().atMost(ShopCluster.PATIENCE)
+                        .untilAsserted(() -> assertThat(
+                                        run(admin, "status --production").out())
+                                .containsPattern("ok +grants .* all rights to orders-1")
+                                .containsPattern("missing +backups +backups have a problem on node-"));
+            }
         }
     }
 

@@ -107,7 +107,9 @@ abstract class AccessModeCommand extends PermissionCommand {
                                         + Check.AUTHORITY.link()));
             } catch (Problem e) {
                 if (e.type() != Problem.Type.DENIED) {
-                    program().warn("the nodes' certificates were not checked; try confab status --production");
+                    program()
+                            .warn("could not check whether a node's certificate is an authority: " + e.getMessage()
+                                    + "; run confab status --production");
                 }
             }
         }

@@ -40,7 +40,7 @@ public final class StatusCommand extends ClusterCommand {
     protected void prepare() {
         if (isProduction && (isChecking || failsOnVanished)) {
             throw new IllegalArgumentException(
-                    "--production checks the setup, and --check and --fail-on-vanished the health; run them one after the other");
+                    "--production cannot be combined with --check or --fail-on-vanished; run them separately");
         }
     }
 
@@ -56,7 +56,7 @@ public final class StatusCommand extends ClusterCommand {
                         .with("wait", Math.min(wait.toMillis(), ApiLimits.STATUS_WAIT_MAX.toMillis()) + "ms"),
                 StatusView.class);
         if (isProduction) {
-            return new Checklist(status, cluster.setup()).report();
+            return ChecklistReport.of(status, cluster.setup());
         }
         List<String> seeds = cluster.member().isPresent() ? program().settings().seeds() : List.of();
         StatusReport report = new StatusReport(status, SilentSeeds.of(seeds, status.nodes()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.cli.Report;
 import dev.confab.internal.api.message.NodeMessages.SetupView;
 import dev.confab.internal.api.message.NodeMessages.StatusView;
+import dev.confab.internal.node.SetupSurvey.Weakness;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,15 +43,15 @@ final class ChecklistTest {
 
     @ParameterizedTest
     @CsvSource({
-        "own-authority, 1, missing +authority .* on c",
-        "several-authorities, 0, ok +authority .* of c",
-        "no-voter-names, 1, missing +named-voters .* on c",
-        "no-backups, 1, missing +backups .* not set on c",
-        "backups-fail, 1, missing +backups .* fail on c",
-        "runs-expressions, 1, missing +exact-values .* in c",
-        "none, 0, (?m)^ready for production"
+        "OWN_AUTHORITY, 1, missing +authority .* on c",
+        "SEVERAL_AUTHORITIES, 0, ok +authority .* on c; remove",
+        "NO_VOTER_NAMES, 1, missing +named-voters .* on c",
+        "NO_BACKUPS, 1, missing +backups .* not set on c",
+        "BACKUPS_FAIL, 1, missing +backups .* problem on c",
+        "RUNS_EXPRESSIONS, 1, missing +exact-values .* in c",
+        ", 0, (?m)^ready for production"
     })
-    void shouldJudgeWhatAVoterSays(String weakness, int exitCode, String line) {
+    void shouldJudgeWhatAVoterSays(Weakness weakness, int exitCode, String line) {
         Report report = report(List.of(), List.of(), "c", weakness);
 
         assertThat(report.text()).containsPattern(line);
@@ -59,11 +60,11 @@ final class ChecklistTest {
 
     @Test
     void shouldAskOnlyVotersForBackups() {
-        Report report = report(List.of("old"), List.of("mute"), "follower", "no-backups");
+        Report report = report(List.of("old"), List.of("mute"), "follower", Weakness.NO_BACKUPS);
 
         assertThat(report.text())
                 .containsPattern("ok +backups")
-                .containsPattern("unknown +exact-values +older than 0.8.0, so cannot say: old; no answer from mute");
+                .containsPattern("unknown +exact-values +cannot check nodes older than 0.8.0: old; no answer from mute");
         assertThat(report.exitCode()).isOne();
     }
 
@@ -72,21 +73,24 @@ final class ChecklistTest {
         List<String> none = List.of();
         SetupView setup = new SetupView(true, List.of("a", "b"), none, none, none, none, none, none, none, none);
 
-        assertThat(new Checklist(status(LEADER, none), Optional.of(setup))
-                        .report()
-                        .text())
-                .containsPattern("unknown +backups +no answer from c");
+        Report report = ChecklistReport.of(status(LEADER, none), Optional.of(setup));
+
+        assertThat(report.text())
+                .containsPattern("unknown +places +no answer from c")
+                .containsPattern("unknown +backups +no answer from c")
+                .doesNotContain("missing");
+        assertThat(report.exitCode()).isOne();
     }
 
     @Test
     void shouldNameWhatIsMissingAlthoughOtherNodesCannotSay() {
-        assertThat(report(List.of("old"), List.of(), "c", "own-authority").text())
+        assertThat(report(List.of("old"), List.of(), "c", Weakness.OWN_AUTHORITY).text())
                 .containsPattern("missing +authority");
     }
 
     @Test
     void shouldJudgeWhatTheStatusShowsIfTheUrlIsTooOld() {
-        Report report = new Checklist(status(LEADER, List.of()), Optional.empty()).report();
+        Report report = ChecklistReport.of(status(LEADER, List.of()), Optional.empty());
 
         assertThat(report.text())
                 .containsPattern("ok +voters")
@@ -97,27 +101,26 @@ final class ChecklistTest {
 
     @Test
     void shouldExitWithThreeWithoutALeader() {
-        assertThat(new Checklist(status(Optional.empty(), List.of()), Optional.empty())
-                        .report()
+        assertThat(ChecklistReport.of(status(Optional.empty(), List.of()), Optional.empty())
                         .exitCode())
                 .isEqualTo(3);
     }
 
     /** All voters have answered, and only that node has that weakness. */
-    private static Report report(List<String> outdated, List<String> silent, String node, String weakness) {
-        Function<String, List<String>> having = name -> name.equals(weakness) ? List.of(node) : List.of();
+    private static Report report(List<String> outdated, List<String> silent, String node, Weakness weakness) {
+        Function<Weakness, List<String>> having = each -> each == weakness ? List.of(node) : List.of();
         SetupView setup = new SetupView(
                 true,
                 List.of("a", "b", "c", "follower"),
                 outdated,
                 silent,
-                having.apply("own-authority"),
-                having.apply("several-authorities"),
-                having.apply("no-voter-names"),
-                having.apply("no-backups"),
-                having.apply("backups-fail"),
-                having.apply("runs-expressions"));
-        return new Checklist(status(LEADER, List.of("zone")), Optional.of(setup)).report();
+                having.apply(Weakness.OWN_AUTHORITY),
+                having.apply(Weakness.SEVERAL_AUTHORITIES),
+                having.apply(Weakness.NO_VOTER_NAMES),
+                having.apply(Weakness.NO_BACKUPS),
+                having.apply(Weakness.BACKUPS_FAIL),
+                having.apply(Weakness.RUNS_EXPRESSIONS));
+        return ChecklistReport.of(status(LEADER, List.of("zone")), Optional.of(setup));
     }
 
     private static StatusView status(Optional<String> leader, List<String> survives) {

@@ -27,7 +27,7 @@ public final class SetupSurvey {
     private final NodeContext context;
     private final MarkedSurvey survey;
     private final BeanContainer beans;
-    private final BooleanSupplier areBackupsFailing;
+    private final BooleanSupplier hasBackupProblem;
 
     /** What a node can say of itself. It travels as its name, so never rename one. */
     public enum Weakness {
@@ -58,11 +58,11 @@ public final class SetupSurvey {
     }
 
     /** Also answers other nodes. */
-    SetupSurvey(NodeContext context, MarkedSurvey survey, BeanContainer beans, BooleanSupplier areBackupsFailing) {
+    SetupSurvey(NodeContext context, MarkedSurvey survey, BeanContainer beans, BooleanSupplier hasBackupProblem) {
         this.context = context;
         this.survey = survey;
         this.beans = beans;
-        this.areBackupsFailing = areBackupsFailing;
+        this.hasBackupProblem = hasBackupProblem;
         survey.answer(
                 SUBJECT,
                 question -> CompletableFuture.supplyAsync(
@@ -95,7 +95,7 @@ public final class SetupSurvey {
                 tls.filter(own -> own.current().authorityCount() > 1).isPresent();
             case NO_VOTER_NAMES -> !context.transport().voters().isSet();
             case NO_BACKUPS -> context.options().backups() == null;
-            case BACKUPS_FAIL -> areBackupsFailing.getAsBoolean();
+            case BACKUPS_FAIL -> hasBackupProblem.getAsBoolean();
             case RUNS_EXPRESSIONS -> beans.runsExpressions();
         };
     }
