@@ -11,9 +11,9 @@ x-node: &node
   environment:
     CONFAB_CLUSTER: shop
     CONFAB_SEEDS: confab-1:7600,confab-2:7600,confab-3:7600
-    CONFAB_TLS_CERTIFICATE: /etc/confab/cluster.pem
-    CONFAB_TLS_KEY: /etc/confab/cluster.key
-    CONFAB_TLS_AUTHORITY: /etc/confab/cluster.pem
+    CONFAB_TLS_CERTIFICATE: /etc/confab/confab.pem
+    CONFAB_TLS_KEY: /etc/confab/confab.key
+    CONFAB_TLS_AUTHORITY: /etc/confab/confab.pem
     CONFAB_JAVA_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError
 
 services:

@@ -110,10 +110,11 @@ final class AgentClientTest {
 
     @Test
     void shouldNameTheFlagThatDoesNotFit() {
-        assertThat(run("--url=" + url, "--status-page=" + FreePorts.address()).err())
+        assertThat(run("--once", "--url=" + url, "--status-page=" + FreePorts.address()).err())
                 .contains("--url asks for a client", "cannot have --status-page");
-        assertThat(run("--url=" + url, "--url-authority=" + file).err()).contains("--url-authority must be a PEM");
-        assertThat(run("--url=localhost").err()).contains("--url must be like");
+        assertThat(run("--once", "--url=" + url, "--url-authority=" + file).err())
+                .contains("--url-authority must be a PEM");
+        assertThat(run("--once", "--url=localhost").err()).contains("--url must be like");
     }
 
     @Test
