@@ -110,7 +110,8 @@ final class AgentClientTest {
 
     @Test
     void shouldNameTheFlagThatDoesNotFit() {
-        assertThat(run("--once", "--url=" + url, "--status-page=" + FreePorts.address()).err())
+        assertThat(run("--once", "--url=" + url, "--status-page=" + FreePorts.address())
+                        .err())
                 .contains("--url asks for a client", "cannot have --status-page");
         assertThat(run("--once", "--url=" + url, "--url-authority=" + file).err())
                 .contains("--url-authority must be a PEM");

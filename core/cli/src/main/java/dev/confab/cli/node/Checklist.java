@@ -147,7 +147,8 @@ final class Checklist {
             return Optional.of(OLD_URL);
         }
         return Stream.of(
-                        having(SetupView::outdated, scope).map(names -> "cannot check nodes older than 0.8.0: " + names),
+                        having(SetupView::outdated, scope)
+                                .map(names -> "cannot check nodes older than 0.8.0: " + names),
                         names(silent(setup.get()), scope).map(names -> "no answer from " + names))
                 .flatMap(Optional::stream)
                 .reduce((first, second) -> first + "; " + second)

@@ -64,7 +64,8 @@ final class ChecklistTest {
 
         assertThat(report.text())
                 .containsPattern("ok +backups")
-                .containsPattern("unknown +exact-values +cannot check nodes older than 0.8.0: old; no answer from mute");
+                .containsPattern(
+                        "unknown +exact-values +cannot check nodes older than 0.8.0: old; no answer from mute");
         assertThat(report.exitCode()).isOne();
     }
 
@@ -84,7 +85,8 @@ final class ChecklistTest {
 
     @Test
     void shouldNameWhatIsMissingAlthoughOtherNodesCannotSay() {
-        assertThat(report(List.of("old"), List.of(), "c", Weakness.OWN_AUTHORITY).text())
+        assertThat(report(List.of("old"), List.of(), "c", Weakness.OWN_AUTHORITY)
+                        .text())
                 .containsPattern("missing +authority");
     }
 

@@ -146,7 +146,10 @@ public final class Node extends Instance {
         HealthSurvey health = new HealthSurvey(
                 context, network.survey, rejectingNodes, healthAnswers(name, problems, settings, cluster));
         SetupSurvey setup = new SetupSurvey(
-                context, clients.nodes(), reads.beans(), () -> agreement.backups.problem().isPresent());
+                context,
+                clients.nodes(),
+                reads.beans(),
+                () -> agreement.backups.problem().isPresent());
         this.surveys = new Surveys(context, reads, network.survey, clients, rollouts, health, setup);
         this.overrideLog = new OverrideLog(reads, readiness, threads.checks());
         this.warmUp = WarmUp.of(options, local.replica(), nodeHealth::connection);

@@ -156,7 +156,8 @@ final class PendingCommand {
                     lastFailure));
         } else {
             answer.completeExceptionally(new NoQuorumException(
-                    "nothing was written: " + why + "; try again, and see confab status or status().problem() if this lasts",
+                    "nothing was written: " + why
+                            + "; try again, and see confab status or status().problem() if this lasts",
                     lastFailure));
         }
     }
