@@ -83,6 +83,8 @@ final class ProductionCommandTest {
                     "CONFAB_TLS_KEY", TestAuthority.key(VOTER).toString(),
                     "CONFAB_TLS_AUTHORITY", TestAuthority.authority().toString());
 
+            assertThat(run(admin, "access observe").exitCode()).isZero();
+            assertThat(run(admin, "status --production").out()).containsPattern("missing +grants +only observed");
             Ended enforced = run(admin, "access enforce --yes");
             Ended failed = run(admin, "status --production");
 

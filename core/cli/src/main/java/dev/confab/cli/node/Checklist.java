@@ -112,6 +112,9 @@ final class Checklist {
 
     /** A node that is meant to replace a voter needs a voter's certificate, so that is only a reminder. */
     private Verdict grants() {
+        if (status.access().equals("observing")) {
+            return missing("only observed; read confab access denials, then run confab access enforce");
+        }
         if (!status.access().equals("enforcing")) {
             return missing("not enforced: every member may write everything");
         }
