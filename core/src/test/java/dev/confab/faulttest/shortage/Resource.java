@@ -69,4 +69,16 @@ enum Resource {
         }
         return hasRunOut;
     }
+
+    /** G1's overhead limit, which JDK 25 has, can still fail an allocation just after the heap was released. The test limits this wait. */
+    static void awaitHeap() throws IOException, InterruptedException {
+        while (true) {
+            try {
+                HEAP.take(false);
+                return;
+            } catch (OutOfMemoryError e) {
+                Thread.sleep(RETRY_MILLIS);
+            }
+        }
+    }
 }

@@ -28,6 +28,8 @@ public final class ShortageProgram {
     }
 
     private static String exhaust(Resource resource, Duration hold) throws IOException, InterruptedException {
-        return resource.exhaust(hold.toNanos()) ? Application.OK : "error " + resource + " did not run out";
+        boolean hasRunOut = resource.exhaust(hold.toNanos());
+        Resource.awaitHeap();
+        return hasRunOut ? Application.OK : "error " + resource + " did not run out";
     }
 }
