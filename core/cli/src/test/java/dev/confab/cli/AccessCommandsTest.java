@@ -40,7 +40,7 @@ final class AccessCommandsTest {
 
     /** The commands that send no write: all others must be in {@link #shouldCarryTheTokenInEveryCommandThatWrites}. */
     private static final String READING =
-            "help,get,explain,find,list,list get,export,migrate,plan,history,diff,rollout,rollout show,schema,pending,"
+            "help,get,explain,find,list,list get,flag,export,migrate,plan,history,diff,rollout,rollout show,schema,pending,"
                     + "watch,status,backup,backups,backups init,backups move,restore,recover,node,agent,access,access explain,access denials,access whoami,seal,sealing,sealing id,tenant,quota,limits";
 
     @TempDir
@@ -115,6 +115,7 @@ final class AccessCommandsTest {
         Files.writeString(Files.createDirectories(home.resolve("config")).resolve("all.properties"), "a=2");
         run(admin(), "plan ~/config --out ~/plan.json");
         writing.put("apply", "~/plan.json");
+        writing.put("flag set", "all new-login true");
         writing.putAll(Map.of("tenant add", "all/acme --admin user:a --yes", "limits set", "namespaces 20000"));
         writing.putAll(Map.of("quota set", "all/acme", "quota remove", "all/acme"));
         writing.putAll(
