@@ -112,10 +112,11 @@ public final class BackupSurvey {
                     .filter(any -> expectsBackups);
         }
         return names(String::isEmpty)
-                .map(names ->
-                        "these nodes can get a vote but lack the option backups, so writes may be lost if one of them is the last to close: "
-                                + names
-                                + "; give them that option, or no data directory. If you are adding it, restart the next")
+                .map(
+                        names ->
+                                "these nodes can get a vote but lack the option backups, so writes may be lost if one of them is the last to close: "
+                                        + names
+                                        + "; give them that option, or no data directory. If you are adding it, restart the next")
                 .or(() -> names(this::isElsewhere)
                         .map(names -> "these nodes keep their backups elsewhere than in " + own + ": " + names
                                 + "; give all nodes one location, and change it with confab backups move"));

@@ -15,13 +15,18 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Warns if a write turns a text into list items, makes a temporary list permanent, or leaves a mix after its expiry. Pure. */
-public record ListEdits(State before, State after, String namespace) {
+/**
+ * Warns if a write turns a text into list items, makes a temporary list permanent, or leaves a mix after its expiry. Pure.
+ *
+ * @param revision that of the write; the states may also have later commits
+ */
+public record ListEdits(State before, State after, long revision, String namespace) {
 
     /** For a write that names those keys, and takes effect at that time. */
     public List<String> warnings(Collection<String> named, Instant time) {
         if (SystemNamespaces.isExpiry(namespace)) {
-            return new ListEdits(before, after, SystemNamespaces.subject(namespace)).ofTemporary(named, time, true);
+            return new ListEdits(before, after, revision, SystemNamespaces.subject(namespace))
+                    .ofTemporary(named, time, true);
         }
         return SystemNamespaces.isReserved(namespace)
                 ? List.of()
@@ -62,7 +67,7 @@ public record ListEdits(State before, State after, String namespace) {
                     && keys.stream()
                             .allMatch(
                                     key -> Objects.equals(valueAfterExpiry(before, key), valueAfterExpiry(after, key)));
-            if (endsAsPlanned || planned.stream().noneMatch(time::isBefore)) {
+            if (endsAsPlanned || planned.stream().noneMatch(time::isBefore) || isMadeTemporaryLater(keys)) {
                 return;
             }
             if (!left.isEmpty()) {
@@ -77,6 +82,13 @@ public record ListEdits(State before, State after, String namespace) {
             }
         });
         return warnings;
+    }
+
+    /** Whether a commit that raced with the write, such as a schedule's, has set an expiry of those keys. */
+    private boolean isMadeTemporaryLater(List<String> keys) {
+        return keys.stream()
+                .flatMap(key -> expiries(after).get(key).stream())
+                .anyMatch(expiry -> expiry.revision() > revision);
     }
 
     /** By name, all keys of the lists that may be temporary. One that has a gap at 0, or is empty, gets a first item to count as a list. */

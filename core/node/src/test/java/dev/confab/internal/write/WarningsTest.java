@@ -1,0 +1,40 @@
+package dev.confab.internal.write;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.Confab;
+import dev.confab.ConfigList;
+import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.replica.Replica;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.State;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class WarningsTest {
+
+    @Test
+    void shouldNotBlameAWriteForATemporaryListThatWasCommittedJustAfterIt() {
+        try (Confab confab = Confab.startInMemory()) {
+            // given the states that a writer sees if its node applies the next commit before the warnings are made
+            ConfigList hosts = confab.map("app").list("hosts");
+            hosts.put(List.of("a", "b")).join();
+            long own = hosts.put(List.of("c")).join().revision();
+            long later =
+                    hosts.put(List.of("d", "e"), Duration.ofHours(1)).join().revision();
+            Replica replica = NodeAccess.CONFAB.get().node(confab).replica();
+            State after = replica.state();
+            State before = replica.commit(own).orElseThrow().undoneIn(after);
+            Command put = new Command.Update(List.of(), List.of(new Operation.Put("app", "hosts[0]", "c")), false);
+
+            // then
+            assertThat(Warnings.ofEdits(before, after, put, own)).isEmpty();
+            assertThat(Warnings.ofEdits(before, after, put, later))
+                    .singleElement()
+                    .asString()
+                    .contains("a mix of two lists");
+        }
+    }
+}
