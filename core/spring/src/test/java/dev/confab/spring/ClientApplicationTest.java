@@ -46,6 +46,7 @@ import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoCon
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.mock.env.MockEnvironment;
 
 /** An application with {@code confab.client.url}, served over HTTPS. */
@@ -238,11 +239,12 @@ final class ClientApplicationTest {
 
     @Test
     void shouldBeNoClientInATestOrByTheUrlOfTheCommandLine() {
-        MockEnvironment environment =
-                new MockEnvironment().withProperty("confab.namespace", OWN).withProperty("confab.url", url());
+        Map<String, Object> properties = new HashMap<>(Map.of("confab.namespace", OWN, "confab.url", url()));
+        MockEnvironment environment = new MockEnvironment();
+        environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
         assertThat(NodeMode.of(environment)).isEqualTo(NodeMode.REAL);
-        assertThat(NodeMode.of(environment.withProperty("confab.client.url", url())))
-                .isEqualTo(NodeMode.CLIENT);
+        properties.put("confab.client.url", url());
+        assertThat(NodeMode.of(environment)).isEqualTo(NodeMode.CLIENT);
 
         TestContexts.mark(environment);
 
