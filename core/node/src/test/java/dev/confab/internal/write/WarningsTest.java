@@ -11,8 +11,10 @@ import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class WarningsTest {
 
     @Test
