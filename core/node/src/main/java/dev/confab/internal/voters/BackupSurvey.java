@@ -116,7 +116,7 @@ public final class BackupSurvey {
                         names ->
                                 "these nodes can get a vote but lack the option backups, so writes may be lost if one of them is the last to close: "
                                         + names
-                                        + "; give them that option, or no data directory. If you are adding it, restart the next")
+                                        + "; give them that option, or no data directory. If you are adding the option in a rolling restart, go on with the next node")
                 .or(() -> names(this::isElsewhere)
                         .map(names -> "these nodes keep their backups elsewhere than in " + own + ": " + names
                                 + "; give all nodes one location, and change it with confab backups move"));
