@@ -2,15 +2,19 @@ package dev.confab.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.model.Limit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,13 +25,10 @@ class ReleasedApiTest {
     @Test
     void shouldKeepWhatProgramsUse() throws IOException {
         // given
-        List<String> released = released();
+        List<String> released = list("released.txt");
 
         // when
-        Set<String> present = released.stream()
-                .filter(line -> line.startsWith("type "))
-                .flatMap(line -> members(line.split(" ")[1]))
-                .collect(Collectors.toSet());
+        Set<String> present = api(member -> true);
 
         // then
         assertThat(released)
@@ -39,42 +40,81 @@ class ReleasedApiTest {
                 .isEmpty();
     }
 
-    private static List<String> released() throws IOException {
-        try (InputStream in = ReleasedApiTest.class.getResourceAsStream("/api/released.txt")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+    @Test
+    void shouldListAllThatTheApiOffers() throws IOException {
+        // given
+        Set<String> unlisted = api(ReleasedApiTest::isOwn);
+
+        // when
+        list("released.txt").forEach(unlisted::remove);
+        list("unreleased.txt").forEach(unlisted::remove);
+
+        // then
+        assertThat(unlisted)
+                .withFailMessage(
+                        "This API is not listed. If programs are meant to use it, add these lines to "
+                                + "core/src/test/resources/api/unreleased.txt; otherwise hide it:%n%s",
+                        String.join("\n", unlisted))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldListNoUnreleasedApiThatIsGone() throws IOException {
+        Set<String> present = api(member -> true);
+
+        assertThat(list("unreleased.txt"))
+                .as("This API is gone. Remove these lines from core/src/test/resources/api/unreleased.txt")
+                .filteredOn(line -> !present.contains(line))
+                .isEmpty();
+    }
+
+    private static List<String> list(String file) throws IOException {
+        try (InputStream in = ReleasedApiTest.class.getResourceAsStream("/api/" + file)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .toList();
         }
     }
 
-    /** Returns a type and its public members, written as in the list; empty if the type is gone. */
-    private static Stream<String> members(String name) {
-        Class<?> type;
-        try {
-            type = Class.forName(name, false, ReleasedApiTest.class.getClassLoader());
-        } catch (ClassNotFoundException e) {
-            return Stream.empty();
-        }
+    private static Set<String> api(Predicate<Member> isIncluded) {
+        return ApiTypes.all().stream()
+                .flatMap(type -> members(type, isIncluded))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** What a type inherits from the JDK or a library depends on their versions. */
+    private static boolean isOwn(Member member) {
+        return member.getDeclaringClass().getName().startsWith("dev.confab.");
+    }
+
+    /** Returns a type and its public members, written as in the lists. */
+    private static Stream<String> members(Class<?> type, Predicate<Member> isIncluded) {
+        String name = type.getName();
         return Stream.of(
                         Stream.of("type " + name + " " + kind(type)),
                         closedParts(type),
                         Arrays.stream(type.getFields())
+                                .filter(isIncluded)
                                 .map(field -> "field " + name + "." + field.getName() + " "
                                         + field.getType().getTypeName()),
                         Arrays.stream(type.getConstructors())
                                 .map(constructor -> "new " + name + parameters(constructor)),
                         Arrays.stream(type.getMethods())
+                                .filter(isIncluded)
                                 .map(method -> "method " + name + "." + method.getName() + parameters(method) + " "
                                         + method.getReturnType().getTypeName()))
                 .flatMap(lines -> lines);
     }
 
-    /** What must not grow. */
+    /** What must not grow. {@link Limit} may. */
     private static Stream<String> closedParts(Class<?> type) {
         if (type.isRecord()) {
             return line(
                     "components",
                     type,
                     Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName));
-        } else if (type.isEnum()) {
+        } else if (type.isEnum() && type != Limit.class) {
             return line(
                     "constants",
                     type,
