@@ -91,7 +91,7 @@ public final class ReleasedAccess {
     }
 
     /** All its bytes are that number, so it needs no file and protects nothing. */
-    private static SealKey key(int number) {
+    static SealKey key(int number) {
         HexFormat hex = HexFormat.of();
         byte[] der = hex.parseHex(
                 X25519_PKCS8_HEADER + hex.toHexDigits((byte) number).repeat(32));

@@ -46,9 +46,11 @@ record Release(String name, String classPath) {
             "0.6.0",
             "9a497a5a",
             "0.7.0",
-            "e15ca8af");
+            "e15ca8af",
+            "0.8.0",
+            "ccae47a9");
 
-    private static final String NEWEST = "0.7.0";
+    private static final String NEWEST = "0.8.0";
 
     private static final List<Class<?>> ONE_OF_EACH_MODULE =
             List.of(Discovery.class, Limit.class, Ledger.class, Confab.class, HttpFrontEnds.class, Live.class);
