@@ -85,8 +85,8 @@ public final class Diff {
     private static ChangeView masked(ChangeView change) {
         return new ChangeView(
                 change.key(),
-                change.before().map(DiffPasswords::masked),
-                change.after().map(DiffPasswords::masked));
+                change.before().map(DiffPasswords::maskedLine),
+                change.after().map(DiffPasswords::maskedLine));
     }
 
     private static String ofText(DifferenceView diff, ChangeView change, DiffContext context) {

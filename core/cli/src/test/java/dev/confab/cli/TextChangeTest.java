@@ -81,6 +81,12 @@ final class TextChangeTest {
     }
 
     @Test
+    void shouldShowAValueOfOneLineThatOnlyMentionsASecret() {
+        assertThat(diff(change("k", "FROM refresh_token WHERE age < 1", "FROM refresh_token WHERE age > 1")))
+                .endsWith("-k=FROM refresh_token WHERE age < 1\n+k=FROM refresh_token WHERE age > 1\n");
+    }
+
+    @Test
     void shouldCountALineInWhichOnlyASecretDiffers() {
         assertThat(TextChange.count(change("k", "a\nb\npassword=1\n", "a\npassword=2\n")))
                 .isEqualTo("1 line added, 2 removed");

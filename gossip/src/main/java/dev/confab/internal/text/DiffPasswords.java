@@ -28,12 +28,41 @@ public final class DiffPasswords {
     /** An ordinary word and two more, as in "the password is read from". */
     private static final Pattern SENTENCE = Pattern.compile("[A-Za-z][a-z]*+ [a-z]++,? [a-z]++(?![^\\s.,:;!?])");
 
+    /** In a value of one line: a name, and blanks or a separator. */
+    private static final Pattern NAME_IN_LINE =
+            Pattern.compile("(?<![\\w.-])(stats[ \\t]++auth|[\\w.-]++)[\"']?(?=[ \\t:=])[ \\t]*+(?:[:=]++>?[ \\t]*+)?");
+
+    /** Words up to the next option outside quotes. Does not match if an escape or an open quote leaves their end in doubt. */
+    private static final Pattern ARGUMENTS =
+            Pattern.compile("(?:\"[^\"\\\\]*+\"|'[^'\\\\]*+'|(?! -)[^\"'\\\\])++(?= -)");
+
     private DiffPasswords() {}
 
     /** As {@link Passwords#masked}, and without the YAML block below a secret's name, or the rest of the line after such a name and a blank. */
     public static String masked(String text) {
         String withoutBlocks = YamlPasswords.masked(Passwords.masked(text));
         return Passwords.maskNamed(withoutBlocks, NAME, DiffPasswords::isSecret, DiffPasswords::valueEnd);
+    }
+
+    /**
+     * For a value of one line: as {@link Passwords#masked}, and without the arguments of an option such as {@code --password} or of a
+     * known directive. Other names hide nothing, because queries and the rules of flags have words like "token" too.
+     */
+    public static String maskedLine(String line) {
+        return Passwords.maskNamed(
+                Passwords.masked(line), NAME_IN_LINE, DiffPasswords::takesSecret, DiffPasswords::argumentsEnd);
+    }
+
+    private static boolean takesSecret(String name) {
+        return name.startsWith("-") ? isSecret(name) : DIRECTIVES.matcher(name).find();
+    }
+
+    private static int argumentsEnd(String line, Matcher name) {
+        if (isAt(NO_SECRET, line, name.end())) {
+            return name.end();
+        }
+        Matcher arguments = ARGUMENTS.matcher(line).region(name.end(), line.length());
+        return name.group(1).startsWith("-") && arguments.lookingAt() ? arguments.end() : line.length();
     }
 
     static boolean isSecret(String name) {

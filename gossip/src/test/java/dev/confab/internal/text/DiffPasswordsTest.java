@@ -3,6 +3,8 @@ package dev.confab.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -57,6 +59,42 @@ final class DiffPasswordsTest {
         assertThat(DiffPasswords.masked(text)).isEqualTo(text);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run --password §",
+                "run --api-key § --pool 10 --token-file /etc/a",
+                "keytool -storepass § -keypass § -alias a",
+                "requirepass §",
+                "masterauth: §",
+                "stats auth §"
+            })
+    void shouldMaskTheArgumentsOfAnOptionOrDirectiveInALine(String line) {
+        for (String secret : List.of("s3cret", "-s3cret", "three plain words", "\"a -b\"", "'a\" -b'")) {
+            assertThat(DiffPasswords.maskedLine(line.replace("§", secret))).isEqualTo(line.replace("§", "<hidden>"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a\\ -b", "\"a\\\" -b\"", "'a -b"})
+    void shouldMaskTheRestOfALineIfTheEndOfASecretIsInDoubt(String secret) {
+        assertThat(DiffPasswords.maskedLine("--password " + secret + " -v")).isEqualTo("--password <hidden>");
+    }
+
+    @Test
+    void shouldMaskAnyOtherLineAsOtherOutputDoes() {
+        List<String> words = List.of(
+                "refresh_token", "season-pass", "password", "secret:", "pwd=1", "=", "-", "--pool", "DE;", "'a'");
+        for (int seed = 0; seed < 500; seed++) {
+            String line = new Random(seed)
+                    .ints(6, 0, words.size())
+                    .mapToObj(words::get)
+                    .collect(Collectors.joining(" "));
+
+            assertThat(DiffPasswords.maskedLine(line)).as("seed %d", seed).isEqualTo(Passwords.masked(line));
+        }
+    }
+
     @Test
     void shouldLeaveOtherOutputAsItIs() {
         String text = "requirepass a\npassword b\napi-keys:\n  - c\n";
@@ -72,6 +110,8 @@ final class DiffPasswordsTest {
                 List.of(" ", "a", "- ", "a ", "token ", "token is a ", "token on ", "stats ", "=\"a", "pw:\n")) {
             assertThat(DiffPasswords.masked("\n" + piece.repeat((1 << 18) / piece.length())))
                     .startsWith("\n");
+            assertThat(DiffPasswords.maskedLine("--token x" + piece.repeat((1 << 18) / piece.length())))
+                    .startsWith("--token <hidden>");
         }
     }
 }
