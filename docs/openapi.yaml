@@ -1241,6 +1241,8 @@ components:
       silent: {$ref: '#/components/schemas/Texts', description: 'The running nodes that did not answer.'},
       ownAuthority: {$ref: '#/components/schemas/Texts', description: 'The nodes whose certificate is itself a trusted authority.'},
       severalAuthorities: {$ref: '#/components/schemas/Texts', description: 'The nodes that trust more than one authority.'},
+      oldSharedCertificate: {$ref: '#/components/schemas/Texts', description: 'The nodes that trust a self-signed CN=confab that did not issue their certificate. Nodes before 0.9.0 do not say.'},
+      processDurability: {$ref: '#/components/schemas/Texts', description: 'The nodes with durability=process, also followers. Nodes before 0.9.0 do not say.'},
       noVoterNames: {$ref: '#/components/schemas/Texts', description: 'The nodes without tls.voters.'},
       noBackups: {$ref: '#/components/schemas/Texts', description: 'The nodes without the option backups, also followers.'},
       failingBackups: {$ref: '#/components/schemas/Texts', description: 'The nodes that report a problem with backups.'},

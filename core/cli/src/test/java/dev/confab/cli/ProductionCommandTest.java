@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.ClientOptions;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.Durability;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.gossip.transport.Tls;
@@ -73,7 +74,10 @@ final class ProductionCommandTest {
         AtomicInteger zones = new AtomicInteger();
         try (TestCluster cluster = TestCluster.of(home, 3)
                 .steady()
-                .tuned(options -> options.tls(tls).backups(backups).label("zone", "z" + zones.incrementAndGet()))
+                .tuned(options -> options.tls(tls)
+                        .backups(backups)
+                        .durability(Durability.PROCESS)
+                        .label("zone", "z" + zones.incrementAndGet()))
                 .startAll()) {
             Map<String, String> admin = Map.of(
                     "HOME", home.toString(),
@@ -101,7 +105,7 @@ final class ProductionCommandTest {
                 Ended passed = run(admin, "status --production --json");
                 assertThat(passed.out())
                         .startsWith("{\"passes\":true,\"checks\":[{\"check\":\"voters\",\"state\":\"ok\"")
-                        .contains("no node's certificate is an authority");
+                        .contains("no node's certificate is an authority", "durability=process on node-");
                 assertThat(passed.exitCode()).isZero();
             });
             assertThat(run(admin, "access enforce --yes").err()).doesNotContain("authority");

@@ -66,9 +66,12 @@ final class Checklist {
 
     private Verdict voters() {
         List<String> voters = status.voters();
+        String reminder = having(SetupView::processDurability, Scope.VOTERS)
+                .map(names -> "; with durability=process on " + names + ", a power loss can lose acknowledged writes")
+                .orElse("");
         return voters.size() >= VOTERS_MIN
-                ? ok(NameList.of(voters))
-                : missing("expected at least " + VOTERS_MIN + ", found only " + NameList.of(voters));
+                ? ok(NameList.of(voters) + reminder)
+                : missing("expected at least " + VOTERS_MIN + ", found only " + NameList.of(voters) + reminder);
     }
 
     /** One level is enough: three zones of one region pass. The placement counts only living voters. */
@@ -99,10 +102,13 @@ final class Checklist {
                 .orElse(ok("all nodes have tls.voters"));
     }
 
-    /** A shared certificate that no node uses any more looks like any other authority, so only the user can rule that out. */
+    /** A formerly shared certificate is known only by the manual's name for it, and not to nodes of 0.8.0; hence the reminder. */
     private Verdict authority() {
         return having(SetupView::ownAuthority, Scope.ALL)
                 .map(names -> missing("the certificate is itself a trusted authority on " + names))
+                .or(() -> having(SetupView::oldSharedCertificate, Scope.ALL)
+                        .map(names -> missing("the shared certificate CN=confab is still trusted on " + names
+                                + ", and its key can make any voter; remove it from the trusted authorities")))
                 .or(() -> unanswered(Scope.ALL))
                 .or(() -> having(SetupView::severalAuthorities, Scope.ALL)
                         .map(names -> ok("several authorities are trusted on " + names

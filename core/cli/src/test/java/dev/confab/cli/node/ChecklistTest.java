@@ -45,6 +45,8 @@ final class ChecklistTest {
     @CsvSource({
         "OWN_AUTHORITY, 1, missing +authority .* on c",
         "SEVERAL_AUTHORITIES, 0, ok +authority .* on c; remove",
+        "OLD_SHARED_CERTIFICATE, 1, missing +authority .* still trusted on c",
+        "PROCESS_DURABILITY, 0, ok +voters .* durability=process on c",
         "NO_VOTER_NAMES, 1, missing +named-voters .* on c",
         "NO_BACKUPS, 1, missing +backups .* not set on c",
         "BACKUPS_FAIL, 1, missing +backups .* problem on c",
@@ -70,9 +72,17 @@ final class ChecklistTest {
     }
 
     @Test
+    void shouldIgnoreTheDurabilityOfAFollower() {
+        assertThat(report(List.of(), List.of(), "follower", Weakness.PROCESS_DURABILITY)
+                        .text())
+                .doesNotContain("durability");
+    }
+
+    @Test
     void shouldNotPassWithADeadVoter() {
         List<String> none = List.of();
-        SetupView setup = new SetupView(true, List.of("a", "b"), none, none, none, none, none, none, none, none);
+        SetupView setup =
+                new SetupView(true, List.of("a", "b"), none, none, none, none, none, none, none, none, none, none);
 
         Report report = ChecklistReport.of(status(LEADER, none), Optional.of(setup));
 
@@ -121,7 +131,9 @@ final class ChecklistTest {
                 having.apply(Weakness.NO_VOTER_NAMES),
                 having.apply(Weakness.NO_BACKUPS),
                 having.apply(Weakness.BACKUPS_FAIL),
-                having.apply(Weakness.RUNS_EXPRESSIONS));
+                having.apply(Weakness.RUNS_EXPRESSIONS),
+                having.apply(Weakness.OLD_SHARED_CERTIFICATE),
+                having.apply(Weakness.PROCESS_DURABILITY));
         return ChecklistReport.of(status(LEADER, List.of("zone")), Optional.of(setup));
     }
 

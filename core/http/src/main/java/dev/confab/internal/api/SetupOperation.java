@@ -35,6 +35,8 @@ final class SetupOperation {
                 nodes.having(Weakness.NO_BACKUPS),
                 nodes.having(Weakness.BACKUPS_FAIL),
                 Stream.concat(nodes.having(Weakness.RUNS_EXPRESSIONS).stream(), inexactClients)
-                        .toList());
+                        .toList(),
+                nodes.having(Weakness.OLD_SHARED_CERTIFICATE),
+                nodes.having(Weakness.PROCESS_DURABILITY));
     }
 }

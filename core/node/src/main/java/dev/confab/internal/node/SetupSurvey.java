@@ -36,7 +36,9 @@ public final class SetupSurvey {
         NO_VOTER_NAMES,
         NO_BACKUPS,
         BACKUPS_FAIL,
-        RUNS_EXPRESSIONS
+        RUNS_EXPRESSIONS,
+        OLD_SHARED_CERTIFICATE,
+        PROCESS_DURABILITY
     }
 
     /**
@@ -97,6 +99,9 @@ public final class SetupSurvey {
             case NO_BACKUPS -> context.options().backups() == null;
             case BACKUPS_FAIL -> hasBackupProblem.getAsBoolean();
             case RUNS_EXPRESSIONS -> beans.runsExpressions();
+            case OLD_SHARED_CERTIFICATE ->
+                tls.filter(own -> own.current().trustsOldSharedCertificate()).isPresent();
+            case PROCESS_DURABILITY -> !context.options().isForced();
         };
     }
 

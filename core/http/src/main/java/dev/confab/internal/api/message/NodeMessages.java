@@ -74,7 +74,7 @@ public interface NodeMessages {
             Optional<List<String>> vanished,
             Optional<List<ClientView>> clients) {}
 
-    /** Each list has names of nodes; {@code runningExpressions} also has clients. */
+    /** Each list has names of nodes; {@code runningExpressions} also has clients. A server of 0.8.0 omits the last two. */
     record SetupView(
             boolean tls,
             List<String> answered,
@@ -85,7 +85,9 @@ public interface NodeMessages {
             List<String> noVoterNames,
             List<String> noBackups,
             List<String> failingBackups,
-            List<String> runningExpressions) {}
+            List<String> runningExpressions,
+            List<String> oldSharedCertificate,
+            List<String> processDurability) {}
 
     record ClientView(
             String client,

@@ -15,12 +15,16 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
+import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
 /** A node's private key, its certificate chain and the authorities that it trusts, as one reading of the files found them. Thread-safe. */
 public final class KeyMaterial {
 
     private static final String PROTOCOL = "TLSv1.3";
+
+    /** The subject of the certificate that all nodes share in the manual's first setup. */
+    private static final X500Principal SHARED_SUBJECT = new X500Principal("CN=confab");
 
     private final PrivateKey key;
     private final List<X509Certificate> chain;
@@ -79,6 +83,14 @@ public final class KeyMaterial {
         return trustedAuthorities()
                 .anyMatch(
                         authority -> Arrays.equals(own, authority.getPublicKey().getEncoded()));
+    }
+
+    /** Whether this node trusts a self-signed {@code CN=confab} that did not issue its chain, as after an unfinished move to an authority. */
+    public boolean trustsOldSharedCertificate() {
+        return trustedAuthorities()
+                .filter(trusted -> trusted.getSubjectX500Principal().equals(SHARED_SUBJECT))
+                .filter(trusted -> Authorities.hasSigned(trusted, trusted))
+                .anyMatch(shared -> chain.stream().noneMatch(own -> Authorities.hasSigned(shared, own)));
     }
 
     public long authorityCount() {
