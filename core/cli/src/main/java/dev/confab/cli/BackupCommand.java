@@ -4,10 +4,16 @@ import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.write.Approval;
+import dev.confab.internal.history.Backup;
+import dev.confab.internal.history.BackupFile;
+import dev.confab.internal.history.BackupScope;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.node.ChosenCopy;
+import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.text.Escapes;
 import dev.confab.runtime.NewestCopy;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -42,20 +48,24 @@ final class BackupCommand extends MemberCommand {
     }
 
     @Override
-    int connect(Function<ClusterClient, Integer> task) {
-        return program().useWithWholeHistory(task);
+    protected boolean isDecrypting() {
+        return false;
     }
 
     @Override
     protected Report run(ClusterClient cluster) {
-        cluster.awaitHistory();
         Confab confab = cluster.member().orElseThrow().node();
         if (!program().settings().voters().isEmpty() && Connection.isBehindPeers(confab)) {
             program()
                     .warn(
                             "followers have a newer copy than this backup; to take it, add --trust with their certificate's name");
         }
-        return written(confab.backup(file));
+        return write(NodeAccess.CONFAB.get().node(confab).history().availableBackup(spool()));
+    }
+
+    /** In a container, the place of the backup may be the only writable one. */
+    private Path spool() {
+        return Files.isWritable(BackupFile.TEMPORARY) ? BackupFile.TEMPORARY : file.resolveSibling(".");
     }
 
     private Report writeNewestCopy() {
@@ -67,13 +77,20 @@ final class BackupCommand extends MemberCommand {
             approval.confirm(
                     program().console(), "the trusted copy changes permissions", "Back it up with these permissions?");
         }
-        copy.backup(file);
-        return written(copy.head().revision());
+        return write(((ChosenCopy) copy).content());
     }
 
-    private Report written(long revision) {
-        return Report.done(
-                "revision " + revision + " is in " + file + "\n",
-                Json.object("file", file.toString(), "revision", revision));
+    private Report write(Backup backup) {
+        try (backup) {
+            BackupFile.write(file, backup);
+            long revision = backup.state().revision();
+            return Report.done(
+                            "revision " + revision + " is in " + file + "\n",
+                            Json.object("file", file.toString(), "revision", revision))
+                    .with(
+                            Escapes.lines(BackupScope.describe(backup).stream()),
+                            Json.object("oldestRevision", backup.oldest()))
+                    .withWarnings(backup.omissions());
+        }
     }
 }

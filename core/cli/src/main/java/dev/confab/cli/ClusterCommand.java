@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 
 /** A command that asks the cluster or changes it, through a URL or as a member that joins and leaves. Used once. */
 public abstract class ClusterCommand extends ProgramCommand {
@@ -40,15 +39,10 @@ public abstract class ClusterCommand extends ProgramCommand {
         return program().settings().url();
     }
 
-    /** Runs the task with a client of the cluster. */
-    int connect(Function<ClusterClient, Integer> task) {
-        return program().use(url(), isWriting(), isDecrypting(), task);
-    }
-
     @Override
     public Integer call() {
         prepare();
-        return connect(cluster -> {
+        return program().use(url(), isWriting(), isDecrypting(), cluster -> {
             requireSupport(cluster);
             namespaces().stream()
                     .filter(cluster::isUnknown)

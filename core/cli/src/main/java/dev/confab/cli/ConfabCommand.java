@@ -144,11 +144,6 @@ public final class ConfabCommand {
         return join(Connection.of(settings(), timeout(), fits), credential, task);
     }
 
-    /** Lets a task that only reads work with the cluster, as a member that downloads the whole history. */
-    <T> T useWithWholeHistory(Function<ClusterClient, T> task) {
-        return join(Connection.withWholeHistory(settings(), timeout()), Optional.empty(), task);
-    }
-
     /** Returns a client of that URL; it has sent nothing yet. */
     public ClusterClient client(String url) {
         if (ModuleLayer.boot().findModule("java.net.http").isEmpty()) {

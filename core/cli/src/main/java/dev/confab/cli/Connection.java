@@ -39,19 +39,10 @@ public record Connection(ConfabOptions options, String place, Duration timeout) 
         return of(settings, timeout, List.of());
     }
 
-    /** As {@link #of}, for a node that downloads the whole history instead of fetching what it reads. */
-    static Connection withWholeHistory(ConnectionSettings settings, Duration timeout) {
-        return of(ofCommand(settings), settings, timeout);
-    }
-
     /** Returns the connection of a node with those private keys. */
     static Connection of(ConnectionSettings settings, Duration timeout, List<KeyFiles.Fit> keys) {
         ConfabOptions.Builder options = ofCommand(settings).historyOnDemand(true);
         keys.forEach(fit -> options.unseal(fit.prefix(), fit.key()));
-        return of(options, settings, timeout);
-    }
-
-    private static Connection of(ConfabOptions.Builder options, ConnectionSettings settings, Duration timeout) {
         String place = settings.discovery().orElseGet(() -> String.join(", ", settings.seeds()));
         return new Connection(options.writeDeadline(timeout).build(), place, timeout);
     }

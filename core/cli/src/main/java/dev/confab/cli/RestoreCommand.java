@@ -5,8 +5,10 @@ import dev.confab.ConfabOptions;
 import dev.confab.cli.access.GrantTexts;
 import dev.confab.internal.backup.BackupLocation;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.node.RecoveryResults;
 import dev.confab.runtime.Restored;
 import java.nio.file.Files;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,6 +57,7 @@ final class RestoreCommand extends ProgramCommand {
                     + "; mount it, or leave it out if the backups are lost");
         }
         Restored restored = Confab.restore(node.options(CopyOptions.addBackups(options, settings, backups)), file);
+        List<String> bounds = RecoveryResults.of(restored).historyBounds();
         return finish(Report.done(
                         "restored: " + restored.describe() + "\n",
                         Json.object(
@@ -70,9 +73,17 @@ final class RestoreCommand extends ProgramCommand {
                                 GrantTexts.name(restored.accessMode()),
                                 "asOf",
                                 restored.asOf().toString()))
+                .with(describeBounds(bounds), Json.object("historyBounds", bounds))
                 .with(
                         "next: " + node.nextStep() + ". Give it the cluster name " + cluster
                                 + ", and start the others with empty directories\n",
                         Json.object()));
+    }
+
+    private static String describeBounds(List<String> needed) {
+        return needed.isEmpty()
+                ? "the default history.age, history.commits and history.size keep its history for now\n"
+                : "warning: to keep its history, give every voter at least " + String.join(", ", needed)
+                        + " before its first start; the defaults drop older commits\n";
     }
 }

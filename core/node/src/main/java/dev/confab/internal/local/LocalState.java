@@ -2,6 +2,7 @@ package dev.confab.internal.local;
 
 import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.membership.Seed;
+import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.history.History;
 import dev.confab.internal.journal.RealDisk;
 import dev.confab.internal.raft.RaftLedger;
@@ -93,6 +94,10 @@ public final class LocalState {
         this.history = directory == null
                 ? History.inMemory(options.node(), options.history(), first, disk)
                 : History.in(history(directory), options.node(), options.history(), first, disk);
+        if (directory != null
+                && TlsAccess.objectionToVoting(options.protection().tls()).isEmpty()) {
+            history.checkBounds();
+        }
         history.observe(replica); // before the copy: of each state that this writes, the history must have the commit
         if (diskCopy != null) {
             diskCopy.goOn(first, history.following(copy));

@@ -14,7 +14,7 @@ import java.util.List;
  * @param highestEpoch of all copies, heartbeats and backups that were seen
  * @param account where it is from, and what was compared or discarded
  */
-record ChosenCopy(Backup content, long highestEpoch, String account, List<String> permissionChanges)
+public record ChosenCopy(Backup content, long highestEpoch, String account, List<String> permissionChanges)
         implements NewestCopy {
 
     @Override

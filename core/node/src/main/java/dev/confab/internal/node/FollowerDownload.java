@@ -7,6 +7,7 @@ import dev.confab.internal.gossip.membership.Seed;
 import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.gossip.transport.VoterNames;
 import dev.confab.internal.history.Backup;
+import dev.confab.internal.history.BackupFile;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.TransportSecurity;
 import dev.confab.internal.node.CopySurvey.PeerCopy;
@@ -53,7 +54,7 @@ final class FollowerDownload {
             return Backup.of(node.replica().state());
         }
         node.history().awaitEarlier(FETCH_MAX);
-        return node.history().backup();
+        return node.history().availableBackup(BackupFile.TEMPORARY);
     }
 
     private static NodeOptions trusting(NodeOptions options, String certificate, Address follower) {

@@ -102,7 +102,11 @@ public final class Node extends Instance {
         this.network = new Networking(options, local, threads, random, voting::join);
         transport.complete(network.transport);
         // An observer collects the history for a recovery or a backup.
-        network.histories.open(local.history(), !isObserver && options.fetchesHistoryOnDemand());
+        // An observer fetches the history for a backup, which its heap and its bounds must not limit.
+        boolean isObserverInMemory = isObserver
+                && options.dataDirectory() == null
+                && options.history().isOn();
+        network.histories.open(local.history(), isObserverInMemory || options.fetchesHistoryOnDemand());
         this.readiness = network.readiness;
         this.context = network.context(
                 clock, threads, local, !isObserver && !options.nodeMetadata().isAgent());

@@ -33,6 +33,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Begins a new epoch on a stopped node's directory, for a cluster whose majority is lost for good: looks around as a
@@ -85,7 +86,10 @@ public final class Recoverer {
         ChosenCopy copy = surveyed.choice().choose(untrusted);
         long epoch = Math.incrementExact(Math.max(surveyed.votedEpoch(), copy.highestEpoch()));
         Recovered found = new Recovered(epoch, copy.head(), surveyed.own(), surveyed.heard(), surveyed.silent());
-        RecoveryResults.attach(found, copy.content().state(), copy.permissionChanges(), copy.describe());
+        String account = Stream.concat(Stream.of(copy.describe()), copy.content().omissions().stream())
+                .collect(Collectors.joining("; "));
+        RecoveryResults.of(copy.content().state(), copy.permissionChanges(), List.of(), account)
+                .attachTo(found);
         if (!isForced) {
             throw new RecoveryNotForcedException(found);
         }

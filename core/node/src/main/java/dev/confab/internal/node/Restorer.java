@@ -6,6 +6,7 @@ import dev.confab.internal.backup.BackupLocation;
 import dev.confab.internal.backup.RestoredPermissions;
 import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.history.Backup;
+import dev.confab.internal.history.HistoryExtent;
 import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.Identity;
 import dev.confab.internal.local.LocalState;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -137,13 +139,15 @@ public final class Restorer {
 
     private static Restored begin(DataDirectory directory, NodeOptions options, Backup backup, long epoch) {
         State state = backup.state();
+        List<String> bounds = HistoryExtent.of(backup).neededBeyond(options.history(), Instant.now());
         long nonce = new SecureRandom().nextLong();
         Address address = options.advertise() != null
                 ? options.advertise()
                 : options.listen() != null ? options.listen() : UNKNOWN;
         directory.become(directory.identity().aloneIn(state.settings().clusterId(), epoch, address, nonce));
         Restored restored = new Restored(epoch, state.head(), backup.oldest());
-        RecoveryResults.attach(restored, state, List.of(), RestoredPermissions.describe(state));
+        RecoveryResults.of(state, List.of(), bounds, RestoredPermissions.describe(state))
+                .attachTo(restored);
         log.info("[{}] restored a backup: {}", options.node(), restored.describe());
         return restored;
     }

@@ -18,9 +18,16 @@ import java.util.List;
  * @param base the revision before the first record
  * @param records of all commits from there to the state, oldest first
  * @param labelled encoded copies, which may be of what was long before
+ * @param omissions what could not be fetched for it, and why; a file does not store them
  */
 public record Backup(
-        State state, long base, long baseMillis, List<byte[]> records, List<byte[]> labelled, Runnable onClose)
+        State state,
+        long base,
+        long baseMillis,
+        List<byte[]> records,
+        List<byte[]> labelled,
+        List<String> omissions,
+        Runnable onClose)
         implements AutoCloseable {
 
     /** @throws MalformedException if the records do not lead to the state */
@@ -35,7 +42,15 @@ public record Backup(
 
     /** Returns a backup with labelled revisions, but without commits. */
     public static Backup of(State state, List<byte[]> labelled) {
-        return new Backup(state, state.revision(), state.time().toEpochMilli(), List.of(), labelled, () -> {});
+        return new Backup(
+                state, state.revision(), state.time().toEpochMilli(), List.of(), labelled, List.of(), () -> {});
+    }
+
+    /** Returns this backup with those omissions. */
+    Backup lacking(List<String> omitted) {
+        return omitted.isEmpty()
+                ? this
+                : new Backup(state, base, baseMillis, records, labelled, List.copyOf(omitted), onClose);
     }
 
     /** The oldest revision that can be read in it. */

@@ -86,7 +86,8 @@ final class BackupParts extends AbstractList<byte[]> {
 
     /** Returns the backup that owns these parts, of which the first {@code records} are commits. */
     Backup toBackup(State state, long base, long baseMillis, int records) {
-        return new Backup(state, base, baseMillis, subList(0, records), subList(records, size()), this::close);
+        return new Backup(
+                state, base, baseMillis, subList(0, records), subList(records, size()), List.of(), this::close);
     }
 
     void close() {

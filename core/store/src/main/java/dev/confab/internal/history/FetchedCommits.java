@@ -107,7 +107,8 @@ final class FetchedCommits {
         OptionalLong known = look(state -> revision < state.index().base()
                 ? OptionalLong.empty()
                 : OptionalLong.of(state.index().millisOf(revision)));
-        return known.orElseGet(() -> require(revision + 1, 0).beforeMillis());
+        boolean isBeforeBatch = !batch.records().isEmpty() && batch.before().revision() == revision;
+        return known.orElseGet(() -> (isBeforeBatch ? batch : require(revision + 1, 0)).beforeMillis());
     }
 
     CommitRecord record(long revision) {

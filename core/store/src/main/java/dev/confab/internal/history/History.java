@@ -260,6 +260,11 @@ public final class History implements ReplicaObserver, AutoCloseable {
         }
     }
 
+    /** For a node that may lead: warns if its bounds drop much of the history that it starts with. Call it before the first step. */
+    public void checkBounds() {
+        historyStore.checkBounds();
+    }
+
     /** Observes that replica, whose recent commits make up for notifications that were cut short. */
     public void observe(Replica source) {
         replica = isOn() ? source : null;
@@ -552,6 +557,16 @@ public final class History implements ReplicaObserver, AutoCloseable {
     public Backup backup() {
         historyStore.copyLabelled();
         return reads.backup();
+    }
+
+    /**
+     * As {@link #backup}, but a history on demand leaves out what it cannot fetch, and names that in {@link Backup#omissions}.
+     *
+     * @param spool the directory for a temporary copy of what it fetches
+     */
+    public Backup availableBackup(Path spool) {
+        historyStore.copyLabelled();
+        return reads.availableBackup(spool);
     }
 
     /** About how many bytes the commits and labelled revisions add to a backup. */

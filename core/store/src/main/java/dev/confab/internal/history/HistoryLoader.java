@@ -7,7 +7,8 @@ import dev.confab.internal.text.Log;
 import java.io.IOException;
 
 /** Takes over what the last run left in the files of a history. Confined to who writes there; blocks on the disk. */
-record HistoryLoader(PeerId node, LockedHistoryState lockedHistoryState, LabelSnapshotCopier labelled)
+record HistoryLoader(
+        PeerId node, LockedHistoryState lockedHistoryState, LabelSnapshotCopier labelled, BoundsCheck boundsCheck)
         implements HistorySegments.Reader {
 
     /** What is known when the files lead nowhere. */
@@ -21,6 +22,7 @@ record HistoryLoader(PeerId node, LockedHistoryState lockedHistoryState, LabelSn
         try {
             labelled.load(files);
             if (files.load(latest.head(), this)) {
+                boundsCheck.warnIfExceeded(latest);
                 return lockedHistoryState.lookBack(HistoryState::generation);
             }
             if (latest.revision() > 0) {
@@ -49,6 +51,9 @@ record HistoryLoader(PeerId node, LockedHistoryState lockedHistoryState, LabelSn
 
     @Override
     public void record(CommitRecord commitRecord, RecordLocation body) {
-        lockedHistoryState.change(historyState -> historyState.index().add(commitRecord.commit(), body));
+        lockedHistoryState.change(historyState -> {
+            historyState.index().add(commitRecord.commit(), body);
+            boundsCheck.add(historyState.generation(), commitRecord.commit(), body, historyState.latest());
+        });
     }
 }

@@ -8,6 +8,7 @@ import dev.confab.history.HistoryRange;
 import dev.confab.history.PastView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,10 @@ sealed interface HistoryReads permits LocalReads, OnDemandReads {
     Optional<AuditEntry> scan(CommitStamp commit, Consumer<AuditChange> action);
 
     Backup backup();
+
+    default Backup availableBackup(Path spool) {
+        return backup();
+    }
 
     /** Returns the sizes of the first of those commits: one, or as many as fit into that many bytes. */
     static List<Integer> fitting(List<Long> revisions, LongToIntFunction sizeOf, long bytesMax) {

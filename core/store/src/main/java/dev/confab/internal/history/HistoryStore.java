@@ -7,6 +7,7 @@ import dev.confab.history.HistoryOptions;
 import dev.confab.internal.replica.CommitLog;
 import dev.confab.internal.replica.DiskFailure;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.State;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.ReleasedText;
 import dev.confab.internal.text.Shortage;
@@ -35,6 +36,7 @@ final class HistoryStore implements CommitLog {
     private final HistoryOptions options;
     private final LockedHistoryState lockedHistoryState;
     private final LabelSnapshotCopier labelled;
+    private final BoundsCheck boundsCheck;
     private final @Nullable HistorySegments segments;
 
     /** Held while files are read or written; taken before the lock of {@link LockedHistoryState} where both are. */
@@ -71,8 +73,15 @@ final class HistoryStore implements CommitLog {
         this.options = options;
         this.lockedHistoryState = lockedHistoryState;
         this.labelled = new LabelSnapshotCopier(node, lockedHistoryState);
+        this.boundsCheck = new BoundsCheck(node, options);
         this.segments = segments;
         this.hasLoaded = segments == null || !options.isOn();
+    }
+
+    void checkBounds() {
+        synchronized (writing) {
+            boundsCheck.begin();
+        }
     }
 
     /** Whether the files were read, so that a look does not wait for them. */
@@ -115,7 +124,7 @@ final class HistoryStore implements CommitLog {
         }
         synchronized (writing) {
             if (!hasLoaded) {
-                filedGeneration = new HistoryLoader(node, lockedHistoryState, labelled).load(segments);
+                filedGeneration = new HistoryLoader(node, lockedHistoryState, labelled, boundsCheck).load(segments);
                 readKept(segments);
                 lockedHistoryState.change(HistoryState::followLabels);
                 hasLoaded = true;
@@ -276,6 +285,11 @@ final class HistoryStore implements CommitLog {
             List<Commit> taken = commits.stream().map(CommitRecord::commit).toList();
             lockedHistoryState.change(
                     historyState -> historyState.takeEarlier(wanted, backfillBatch.beforeMillis(), taken, bodies));
+            State latest = lockedHistoryState.lookBack(HistoryState::latest);
+            for (int i = 0; i < taken.size(); i++) {
+                boundsCheck.add(wanted.generation(), taken.get(i), bodies.get(i), latest);
+            }
+            boundsCheck.warnIfExceeded(latest);
         }
     }
 

@@ -5,17 +5,20 @@ import dev.confab.history.AuditEntry;
 import dev.confab.history.AuditPage;
 import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
+import dev.confab.history.HistoryUnavailableException;
 import dev.confab.history.PastCommit;
 import dev.confab.history.PastView;
+import dev.confab.internal.history.BackupDownload.IfUnavailable;
 import dev.confab.internal.history.LabelSnapshot.Place;
-import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
-import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -198,35 +201,21 @@ record OnDemandReads(FetchSessions sessions, RejectedRequests rejectedRequests) 
 
     @Override
     public Backup backup() {
-        return sessions.read(past -> {
-            BackupParts parts = new BackupParts();
-            try {
-                return spool(past.latest(), past.commits(), parts);
-            } catch (IOException | RuntimeException | Error e) {
-                parts.close();
-                throw e;
-            }
-        });
+        return sessions.read(past -> new BackupDownload(past, BackupFile.TEMPORARY, IfUnavailable.FAIL).run());
     }
 
-    private static Backup spool(State state, FetchedCommits commits, BackupParts parts) throws IOException {
-        long base = Math.min(commits.base(), state.revision());
-        for (long revision = state.revision(); revision > base; revision--) {
-            parts.spoolOffHeap(commits.bytes(revision), BackupFile.TEMPORARY);
+    @Override
+    public Backup availableBackup(Path spool) {
+        String reason;
+        try {
+            return sessions.read(past -> new BackupDownload(past, spool, IfUnavailable.OMIT).run());
+        } catch (HistoryUnavailableException e) {
+            reason = BackupDownload.reasonOf(e);
+        } catch (UncheckedIOException e) {
+            reason = Objects.requireNonNull(e.getCause()).getMessage();
+        } catch (OutOfMemoryError e) {
+            reason = "the heap is too small for it; raise -Xmx, for a command in CONFAB_JAVA_OPTS";
         }
-        Optional<byte[]> founding = base == FetchedCommits.FOUNDING ? commits.founding() : Optional.empty();
-        if (founding.isPresent()) { // without it, a restored node could not prove the next commit to its peers
-            parts.spoolOffHeap(founding.get(), BackupFile.TEMPORARY);
-            base = 0;
-        }
-        parts.reverse();
-        int records = parts.size();
-        for (Place place : LabelSnapshots.all(state)) {
-            Optional<LabelSnapshot> copy = commits.labelled(place);
-            if (copy.isPresent()) {
-                parts.spoolOffHeap(copy.get().encode(), BackupFile.TEMPORARY);
-            }
-        }
-        return parts.toBackup(state, base, base == 0 ? 0 : commits.millisOf(base), records);
+        return Backup.of(sessions.read(FetchedPast::latest)).lacking(List.of("the history is missing: " + reason));
     }
 }

@@ -138,8 +138,8 @@ class BackupFileTest {
     }
 
     private static void assertUnchained(Backup backup, List<byte[]> records) {
-        assertThatThrownBy(() ->
-                        new Backup(backup.state(), backup.base(), backup.baseMillis(), records, List.of(), () -> {}))
+        assertThatThrownBy(() -> new Backup(
+                        backup.state(), backup.base(), backup.baseMillis(), records, List.of(), List.of(), () -> {}))
                 .isInstanceOf(MalformedException.class);
     }
 

@@ -279,6 +279,47 @@ final class OnDemandReadsTest {
         assertThat(reader().header(first)).isPresent();
     }
 
+    @Test
+    void shouldBackUpWhatArrivedBeforeTheVoterFellSilent() {
+        long first = fill();
+        peers.with("voter", question -> {
+            if (fetchedBytes < 1_000_000) {
+                return askVoter(question);
+            }
+            nanos += PeerFetcher.RETRY_MAX.toNanos();
+            return CompletableFuture.failedFuture(new IllegalStateException("busy"));
+        });
+
+        try (Backup backup = reader().availableBackup(home)) {
+            assertThat(backup.base()).isBetween(first + 1, shop.revision() - 2);
+            assertThat(backup.baseMillis())
+                    .isEqualTo(shop.commit(backup.base()).time().toEpochMilli());
+            assertThat(backup.omissions()).singleElement().asString().contains("older commits", "(busy)");
+        }
+    }
+
+    @Test
+    void shouldBackUpTheValuesIfTheHistoryDoesNotFit() {
+        long first = fill();
+        shop.put(SystemNamespaces.labels(ORDERS), "good", Long.toString(first));
+        assertThat(reader().availableBackup(home.resolve("missing")).omissions())
+                .singleElement()
+                .asString()
+                .contains("not writable");
+        peers.with("voter", question -> {
+            throw new OutOfMemoryError();
+        });
+
+        try (Backup backup = reader().availableBackup(home)) {
+            assertThat(backup.state()).isSameAs(shop.stateAt(shop.revision()));
+            assertThat(backup.omissions()).singleElement().asString().contains("heap is too small");
+            assertThat(BackupScope.describe(backup))
+                    .containsExactly(
+                            "it has the values, but no history",
+                            "it lacks these labelled revisions: " + first + " of " + ORDERS);
+        }
+    }
+
     /** Two short commits with 4 MB of another namespace between them; returns the revision of the first. */
     private long fill() {
         long first = shop.put(ORDERS, "k", "good");
