@@ -14,6 +14,7 @@ x-node: &node
     CONFAB_TLS_CERTIFICATE: /etc/confab/confab.pem
     CONFAB_TLS_KEY: /etc/confab/confab.key
     CONFAB_TLS_AUTHORITY: /etc/confab/confab.pem
+    CONFAB_HISTORY_AGE: 400d
     CONFAB_JAVA_OPTS: -Xmx256m -XX:+ExitOnOutOfMemoryError
 
 services:

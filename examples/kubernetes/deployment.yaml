@@ -54,6 +54,7 @@ spec:
             - {name: CONFAB_FOUNDERS, value: "3"}   # at most replicas and maxSurge
             - {name: CONFAB_DATA_DIRECTORY, value: /var/lib/confab}
             - {name: CONFAB_BACKUPS, value: /mnt/shared/confab}
+            - {name: CONFAB_HISTORY_AGE, value: 400d}
             - {name: CONFAB_LABELS_HOST, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}   # the voters spread over machines
             - {name: CONFAB_CLUSTER, value: shop}
             - {name: CONFAB_DISCOVERY, value: "shop-confab:7600"}

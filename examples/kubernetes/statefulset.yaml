@@ -31,6 +31,8 @@ data:
         - checkout-1=checkout-1.shop-confab:7600
         - checkout-2=checkout-2.shop-confab:7600
       data-directory: /var/lib/confab
+      history:
+        age: 400d
       ready-within: 1h             # the first start waits for all seeds, and so for their machines and volumes
       close-within: 30s
       status-page: 0.0.0.0:7680    # other machines get only /live, /ready and /metrics

@@ -26,6 +26,7 @@ patches:
                   - {name: CONFAB_FOUNDERS, value: "3"}
                   - {name: CONFAB_DATA_DIRECTORY, value: /var/lib/confab}
                   - {name: CONFAB_BACKUPS, value: /mnt/shared/confab}
+                  - {name: CONFAB_HISTORY_AGE, value: 400d}
                   - {name: CONFAB_LABELS_HOST, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}   # the voters spread over machines
                   - {name: CONFAB_READY_WITHIN, $patch: delete}
                 volumeMounts:
