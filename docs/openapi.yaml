@@ -1157,15 +1157,18 @@ components:
       values: {$ref: '#/components/schemas/TextsByName'}}}
     History: {type: object, additionalProperties: false, required: [commits], properties: {
       sealed: {$ref: '#/components/schemas/Sealed'}, next: {$ref: '#/components/schemas/Revision', description: The upTo of the next page.},
-      holes: {$ref: '#/components/schemas/Holes'},
+      holes: {$ref: '#/components/schemas/Holes'}, begins: {$ref: '#/components/schemas/Beginning'},
       commits: {type: array, items: {allOf: [{$ref: '#/components/schemas/Commit'}], type: object, unevaluatedProperties: false, required: [node, changes], properties: {
         moves: {$ref: '#/components/schemas/Moves'}, expiries: {$ref: '#/components/schemas/Expiries'},
         node: {type: string}, rolledBackBy: {$ref: '#/components/schemas/Revision'}, changes: {$ref: '#/components/schemas/VersionedChanges'}}}}}}
+    Beginning: {type: object, description: 'On the last page: where the complete history begins. Above revision 1, older commits were dropped.',
+      additionalProperties: false, required: [revision], properties: {revision: {$ref: '#/components/schemas/Revision'}, time: {$ref: '#/components/schemas/Time'}}}
     Holes: {type: array, description: 'Commits that the node lacks, although it has older ones.', items: {type: object, additionalProperties: false,
       required: [from, to], properties: {from: {$ref: '#/components/schemas/Revision'}, to: {$ref: '#/components/schemas/Revision'}}}}
     Audit: {type: object, additionalProperties: false, required: [commits], properties: {
       next: {$ref: '#/components/schemas/Revision', description: The upTo of the next page; this one may be empty though.},
-      holes: {$ref: '#/components/schemas/Holes'},
+      holes: {$ref: '#/components/schemas/Holes'}, begins: {$ref: '#/components/schemas/Beginning'},
+      newestDropped: {$ref: '#/components/schemas/Revision', description: The newest commit within this page that a node without a disk has dropped because of history.commits.},
       commits: {type: array, items: {allOf: [{$ref: '#/components/schemas/Commit'}], type: object, unevaluatedProperties: false, required: [node, changes], properties: {
         movesByNamespace: {type: object, additionalProperties: {$ref: '#/components/schemas/Moves'}},
         node: {type: string},

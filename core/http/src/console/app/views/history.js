@@ -10,6 +10,7 @@ import { pathTitle } from './tree.js';
 export function History({ at }) {
     const { ns, key, upTo } = at;
     const page = useApi('History', 'history/-', { query: { namespaceName: ns, key, upTo, pageBytes: 200_000 } });
+    const below = useApi('Tree', key ? '' : 'tree', { query: { in: ns } });
     /** @param {Api['History']['commits'][number]} commit */
     const card = ({ revision, author, reason, rolledBackBy, ...commit }) =>
         h(
@@ -33,13 +34,32 @@ export function History({ at }) {
     return all(
         pathTitle(ns, key ? `History of ${key} in ` : 'History of '),
         moments(at),
-        loaded(page, ({ commits, holes, next }) => [
-            holes?.map(({ from, to }) => note('warn', `The history of this node lacks revisions ${from} to ${to}.`)),
+        !key &&
+            Boolean(below.data?.branches.length) &&
+            h('p', null, muted('The namespaces below are left out. Each has a history of its own.')),
+        loaded(page, ({ commits, next, ...rest }) => [
+            omissions(rest),
             commits.length > 0 ? commits.map(card) : h('p', { class: 'empty' }, 'The history has no change of this.'),
             pages('history', at, 'upTo', next),
         ]),
     );
 }
+
+/** What a page of the history lacks. @param {Omit<Api['Audit'], 'commits'>} page */
+export const omissions = ({ holes, newestDropped, begins }) =>
+    all(
+        holes?.map(({ from, to }) => note('warn', `The history of this node lacks revisions ${from} to ${to}.`)),
+        newestDropped &&
+            note('warn', `This node has dropped commits of busy namespaces, such as revision ${newestDropped}. A voter may have them.`),
+        begins &&
+            begins.revision > 1 &&
+            note(
+                'warn',
+                `The complete history begins at revision ${begins.revision}`,
+                begins.time && all(' (', time(begins.time), ')'),
+                '. Older commits were dropped.',
+            ),
+    );
 
 /** @param {import('../ui.js').ViewProps} props */
 export function Difference({ at }) {

@@ -5,8 +5,9 @@ import { movedKeys, place, sides } from '../changes.js';
 import { hasMask } from '../draft.js';
 import { isOfProposal, nameAt } from '../proposals/names.js';
 import { withoutMark } from '../save.js';
-import { address, all, authorship, badge, link, loaded, muted, note, row, some, table } from '../ui.js';
+import { address, all, authorship, badge, link, loaded, muted, row, some, table } from '../ui.js';
 import { keyName } from '../values.js';
+import { omissions } from './history.js';
 
 const COMMITS_MAX = 8;
 
@@ -19,8 +20,8 @@ const CHANGES_MAX = 3;
 /** @param {import('../ui.js').ViewProps} props */
 export function Recent({ at: { upTo } }) {
     const page = useApi('Audit', 'history', { query: { last: COMMITS_MAX, pageBytes: PAGE_BYTES, upTo } });
-    return loaded(page, ({ commits, holes, next }) => [
-        holes?.map(({ from, to }) => note('warn', `The history of this node lacks revisions ${from} to ${to}.`)),
+    return loaded(page, ({ commits, next, ...rest }) => [
+        omissions(rest),
         h(
             'div',
             { class: 'recent' },

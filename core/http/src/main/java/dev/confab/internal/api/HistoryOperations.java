@@ -53,9 +53,10 @@ final class HistoryOperations {
                 }
             });
             holes.addAll(page.holes());
-            pager.goOnAt(page.next());
+            pager.goOnAt(page.next(), page.oldestReadable());
         }
-        return new CommitPage(call.state().seals().covers(namespace), commits, views(holes), pager.next());
+        return new CommitPage(
+                call.state().seals().covers(namespace), commits, views(holes), pager.beginning(), pager.next());
     }
 
     private static List<Hole> views(Set<HistoryRange> holes) {
@@ -85,6 +86,7 @@ final class HistoryOperations {
         boolean readsAll = call.mayRead(Grant.EVERYTHING);
         List<AuditedCommit> commits = new ArrayList<>();
         Set<HistoryRange> holes = new LinkedHashSet<>();
+        Optional<Long> dropped = Optional.empty();
         HistoryPager pager = new HistoryPager(call, null, null);
         while (pager.hasRoom()) {
             AuditPage page = call.confab().audit(pager.nextPiece());
@@ -108,9 +110,26 @@ final class HistoryOperations {
                 }
             }
             holes.addAll(page.holes());
-            pager.goOnAt(page.next());
+            dropped = dropped.or(() -> newestDropped(page));
+            pager.goOnAt(page.next(), page.oldestReadable());
         }
-        return new AuditView(commits, views(holes), pager.next());
+        long end = pager.next().orElse(0L);
+        return new AuditView(
+                commits, views(holes), dropped.filter(revision -> revision > end), pager.beginning(), pager.next());
+    }
+
+    /** A node without a disk drops the commits that exceed the bound of their namespace, although it keeps older ones of others. */
+    private static Optional<Long> newestDropped(AuditPage page) {
+        List<Long> kept = page.entries().stream()
+                .filter(AuditEntry::isCommitted)
+                .map(AuditEntry::revision)
+                .toList();
+        long end = Math.max(
+                page.oldestReadable(), page.next().map(HistoryRange::upTo).orElse(0L));
+        return kept.stream()
+                .map(revision -> revision - 1)
+                .filter(previous -> previous > end && !kept.contains(previous))
+                .findFirst();
     }
 
     /** By namespace, those of a commit that stored an order. Other commits move no key that was there. */

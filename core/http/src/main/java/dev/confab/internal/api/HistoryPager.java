@@ -1,6 +1,7 @@
 package dev.confab.internal.api;
 
 import dev.confab.history.HistoryRange;
+import dev.confab.internal.api.message.HistoryMessages.Beginning;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -28,6 +29,7 @@ final class HistoryPager {
     private long largestPieceBytes;
     private int scanned;
     private Optional<Long> next;
+    private long oldestReadable;
     private boolean isCut;
 
     HistoryPager(Call call, @Nullable String namespace, @Nullable String key) {
@@ -86,13 +88,25 @@ final class HistoryPager {
         return true;
     }
 
-    void goOnAt(Optional<HistoryRange> rest) {
+    void goOnAt(Optional<HistoryRange> rest, long oldest) {
+        oldestReadable = oldest;
         next = isCut ? next : rest.map(HistoryRange::upTo);
     }
 
     /** The {@code upTo} of the next page. */
     Optional<Long> next() {
         return next;
+    }
+
+    /** Where the history begins, if this is its last page. */
+    Optional<Beginning> beginning() {
+        if (next.isPresent()) {
+            return Optional.empty();
+        } else if (oldestReadable <= Beginning.FOUNDING.revision()) { // the founding changes no key
+            return Optional.of(Beginning.FOUNDING);
+        }
+        long first = oldestReadable + 1;
+        return Optional.of(new Beginning(first, call.authorship(first).time()));
     }
 
     private boolean isFull() {

@@ -36,7 +36,38 @@ public interface HistoryMessages {
         }
     }
 
-    record CommitPage(@Json.Flag boolean sealed, List<CommitView> commits, List<Hole> holes, Optional<Long> next) {}
+    /** A page of the history of one namespace, or of all. */
+    interface Page<C extends Dated> {
+        List<C> commits();
+
+        List<Hole> holes();
+
+        /** On the last page, if the node is of 0.9.0 or later. */
+        Optional<Beginning> begins();
+
+        Optional<Long> next();
+    }
+
+    /** The place of a commit in the history. */
+    interface Dated {
+        long revision();
+
+        Instant time();
+    }
+
+    /** The commit with which the unbroken history begins. */
+    record Beginning(long revision, Optional<Instant> time) {
+        /** No older commit was dropped. */
+        public static final Beginning FOUNDING = new Beginning(1, Optional.empty());
+    }
+
+    record CommitPage(
+            @Json.Flag boolean sealed,
+            List<CommitView> commits,
+            List<Hole> holes,
+            Optional<Beginning> begins,
+            Optional<Long> next)
+            implements Page<CommitView> {}
 
     /** The first and the last of some commits that the node lacks, although it has older ones. */
     record Hole(long from, long to) {}
@@ -50,7 +81,8 @@ public interface HistoryMessages {
             Optional<Long> rolledBackBy,
             List<ChangeView> changes,
             List<KeyMove> moves,
-            List<ExpiryChange> expiries) {}
+            List<ExpiryChange> expiries)
+            implements Dated {}
 
     /** With {@code more} if older commits were not looked at. */
     record SharedCommits(
@@ -59,7 +91,14 @@ public interface HistoryMessages {
     /** The other namespaces of a commit: the names of those that the caller may read, and the number of the rest. */
     record SharedCommit(long revision, List<String> namespaces, long unreadable) {}
 
-    record AuditView(List<AuditedCommit> commits, List<Hole> holes, Optional<Long> next) {}
+    /** With {@code newestDropped} if the node has dropped commits of busy namespaces between those of this page. */
+    record AuditView(
+            List<AuditedCommit> commits,
+            List<Hole> holes,
+            Optional<Long> newestDropped,
+            Optional<Beginning> begins,
+            Optional<Long> next)
+            implements Page<AuditedCommit> {}
 
     record AuditedCommit(
             long revision,
@@ -68,7 +107,8 @@ public interface HistoryMessages {
             String node,
             String reason,
             List<AuditChange> changes,
-            Map<String, List<KeyMove>> movesByNamespace) {}
+            Map<String, List<KeyMove>> movesByNamespace)
+            implements Dated {}
 
     record EventPage(String position, @Json.Flag boolean sealed, List<EventView> events) {}
 

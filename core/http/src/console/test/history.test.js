@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Cluster } from './cluster.js';
+import { Person, startBrowser } from './person.js';
+
+test('says where a history begins, and that it leaves out the namespaces below', { timeout: 300_000 }, async (context) => {
+    const cluster = new Cluster();
+    const browser = await startBrowser();
+    context.after(() => Promise.all([browser.close(), cluster.stop()]));
+    cluster.environment.CONFAB_HISTORY_COMMITS = '2';
+    await cluster.start(1);
+    await cluster.api('PATCH namespaces/prod/orders', { values: { size: 1 } });
+    for (let size = 0; size < 6; size++) {
+        await cluster.api('PATCH namespaces/prod', { values: { size } });
+    }
+    const root = await Person.at(browser, `${cluster.url}#token=${await cluster.provider.token('root')}`);
+
+    await root.open('history?ns=prod');
+    await root.sees('The complete history begins at revision', 'The namespaces below are left out');
+    await root.page.screenshot({ path: 'target/history-begins.png' });
+
+    await root.open('history?ns=prod/orders');
+    await root.page
+        .getByText(/history begins|left out/)
+        .first()
+        .waitFor({ state: 'detached' });
+    await root.sees('Roll back to before this');
+    assert.equal(await root.page.getByText(/history begins|left out/).count(), 0);
+    assert.deepEqual(root.errors, []);
+});
