@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.cli.client.ClusterClient;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -20,6 +21,24 @@ public final class PastMoment {
                         .minus(DurationConverter.parse(text.substring(0, text.length() - AGO.length())))
                         .toString()
                 : text.matches("\\d{4}-\\d{2}-\\d{2}T.*") ? instant(text).toString() : text;
+    }
+
+    /** Whether it is neither a revision nor a time. */
+    public static boolean isLabel(String text) {
+        return !fixed(text).matches("\\d{1,18}|\\d{4}-\\d{2}-\\d{2}T.*");
+    }
+
+    /** As {@link #fixed(String)}, and replaces a label of that namespace with its revision. */
+    public static String resolved(ClusterClient cluster, String namespace, String text) {
+        if (!isLabel(text)) {
+            return fixed(text);
+        }
+        Long revision = cluster.labels(namespace).labels().get(text);
+        if (revision == null) {
+            throw new IllegalArgumentException(
+                    "a moment must be " + SYNTAX + ", but " + namespace + " has no label " + text);
+        }
+        return revision.toString();
     }
 
     /**

@@ -41,6 +41,14 @@ public final class Table {
         linesByRow.put(rows.size() - 1, lines);
     }
 
+    /** Returns the rows so far as text, and forgets them. The columns of later rows are at least as wide. */
+    public String drain() {
+        String text = toString();
+        rows.clear();
+        linesByRow.clear();
+        return text;
+    }
+
     /** The rows, each with a line break. */
     @Override
     public String toString() {

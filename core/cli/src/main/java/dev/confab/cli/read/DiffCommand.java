@@ -5,6 +5,7 @@ import dev.confab.cli.Diff;
 import dev.confab.cli.DiffContext;
 import dev.confab.cli.PastMoment;
 import dev.confab.cli.Report;
+import dev.confab.cli.Subtree;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.rollout.RolloutNotices;
@@ -12,7 +13,10 @@ import dev.confab.cli.sealing.KeyFiles;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.json.Members;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,7 +27,8 @@ import picocli.CommandLine.Parameters;
         footerHeading = "%nFROM and TO are " + PastMoment.SYNTAX + ".%n%nExamples:%n",
         footer = {
             "  confab diff prod/acme/orders \"1h ago\"",
-            "  confab diff staging/acme/orders --with prod/acme/orders"
+            "  confab diff staging/acme/orders --with prod/acme/orders",
+            "  confab diff staging --with prod --below"
         })
 public final class DiffCommand extends ClusterCommand {
 
@@ -39,6 +44,15 @@ public final class DiffCommand extends ClusterCommand {
     @Option(names = "--with", paramLabel = "NAMESPACE", description = "Another namespace, as it is now.")
     private @Nullable String other;
 
+    @Option(names = "--below", description = "Compare the namespaces below too.")
+    private boolean isWithBelow;
+
+    /** The path of an environment need not be a namespace itself. */
+    @Override
+    protected List<String> namespaces() {
+        return isWithBelow ? List.of() : super.namespaces();
+    }
+
     @Override
     protected Report run(ClusterClient cluster) {
         if ((from == null) == (other == null)) {
@@ -47,28 +61,95 @@ public final class DiffCommand extends ClusterCommand {
         if (from != null) {
             cluster.awaitHistory();
         }
-        ApiRequest request = ApiRequest.inNamespace("GET", "differences", namespace)
-                .withText("with", other)
-                .withText("from", from == null ? null : PastMoment.fixed(from))
-                .withText("to", to == null ? null : PastMoment.fixed(to));
-        DifferenceView sides = cluster.send(request, DifferenceView.class);
-        List<ChangeView> changes =
-                sides.changes().stream().filter(this::differsInPlaintext).toList();
-        List<DifferenceView> diffs = List.of(sides.with(sides.from(), sides.to(), changes));
-        var json = Json.object("from", sides.from(), "to", sides.to(), "changes", Diff.json(diffs));
-        Report report = Report.done(Diff.text(diffs, DiffContext.of(program())), json.withAll(Diff.effects(diffs)));
-        return report.with(RolloutNotices.of(cluster, other == null ? List.of(namespace) : List.of(namespace, other)));
+        return isWithBelow ? ofSubtree(cluster) : ofNamespace(cluster);
+    }
+
+    private Report ofNamespace(ClusterClient cluster) {
+        Sides sides = new Sides(
+                namespace,
+                other,
+                from == null ? null : PastMoment.fixed(from),
+                to == null ? null : PastMoment.fixed(to));
+        DifferenceView difference = compare(cluster, sides);
+        Subtree.warnOfThoseBelow(cluster, sides.namespaces(), "--below compares them too");
+        return Report.done(Diff.text(List.of(difference), DiffContext.of(program())), json(difference))
+                .with(RolloutNotices.of(cluster, sides.namespaces()));
+    }
+
+    private Report ofSubtree(ClusterClient cluster) {
+        Subtree tree = Subtree.parse(namespace);
+        List<Sides> all = other == null ? atTwoMoments(cluster, tree) : inPairs(cluster, tree, Subtree.parse(other));
+        List<DifferenceView> differences = all.stream()
+                .map(sides -> compare(cluster, sides))
+                .filter(each -> !each.isEmpty())
+                .toList();
+        List<Members> json = differences.stream()
+                .map(each -> Json.object("namespace", each.namespace()).withAll(json(each)))
+                .toList();
+        List<String> compared =
+                all.stream().flatMap(sides -> sides.namespaces().stream()).toList();
+        return Report.done(Diff.text(differences, DiffContext.of(program())), Json.object("differences", json))
+                .with(RolloutNotices.of(cluster, compared));
+    }
+
+    /** The moments are the same for all, so a label is that of the root. */
+    private List<Sides> atTwoMoments(ClusterClient cluster, Subtree tree) {
+        String first = PastMoment.resolved(cluster, tree.root(), Objects.requireNonNull(from));
+        String second =
+                to == null ? Long.toString(cluster.head().revision()) : PastMoment.resolved(cluster, tree.root(), to);
+        return tree.expectNamespaces(cluster).stream()
+                .map(name -> new Sides(name, null, first, second))
+                .toList();
+    }
+
+    /** A namespace that only one side has is compared with an empty one. */
+    private static List<Sides> inPairs(ClusterClient cluster, Subtree first, Subtree second) {
+        return Stream.of(first, second)
+                .flatMap(tree -> tree.expectNamespaces(cluster).stream()
+                        .map(name -> name.substring(tree.root().length())))
+                .distinct()
+                .sorted()
+                .map(ending -> new Sides(first.root() + ending, second.root() + ending, null, null))
+                .toList();
+    }
+
+    private DifferenceView compare(ClusterClient cluster, Sides sides) {
+        ApiRequest request = ApiRequest.inNamespace("GET", "differences", sides.namespace())
+                .withText("with", sides.other())
+                .withText("from", sides.from())
+                .withText("to", sides.to());
+        DifferenceView stored = cluster.send(request, DifferenceView.class);
+        List<ChangeView> changes = stored.changes().stream()
+                .filter(change -> differsInPlaintext(sides, change))
+                .toList();
+        return stored.with(stored.from(), stored.to(), changes);
+    }
+
+    private static Members json(DifferenceView difference) {
+        return Json.object("from", difference.from(), "to", difference.to(), "changes", Diff.json(List.of(difference)))
+                .withAll(Diff.effects(List.of(difference)));
     }
 
     /** A value may only have been resealed. */
-    private boolean differsInPlaintext(ChangeView change) {
+    private boolean differsInPlaintext(Sides sides, ChangeView change) {
         if (change.before().isEmpty() || change.after().isEmpty()) {
             return true;
         }
         KeyFiles keys = program().keyFiles();
-        String second = other == null ? namespace : other;
+        String second = Objects.requireNonNullElse(sides.other(), sides.namespace());
         return !change.before()
-                .map(value -> keys.open(namespace, change.key(), value))
+                .map(value -> keys.open(sides.namespace(), change.key(), value))
                 .equals(change.after().map(value -> keys.open(second, change.key(), value)));
+    }
+
+    /** Two namespaces, or one at two moments. */
+    private record Sides(
+            String namespace,
+            @Nullable String other,
+            @Nullable String from,
+            @Nullable String to) {
+        List<String> namespaces() {
+            return other == null ? List.of(namespace) : List.of(namespace, other);
+        }
     }
 }

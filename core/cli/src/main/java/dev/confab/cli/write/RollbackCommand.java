@@ -2,9 +2,11 @@ package dev.confab.cli.write;
 
 import dev.confab.cli.PastMoment;
 import dev.confab.cli.Report;
+import dev.confab.cli.Subtree;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.message.WriteMessages.RollbackBody;
+import dev.confab.internal.text.ShellLine;
 import dev.confab.internal.write.ClientLists;
 import java.util.List;
 import java.util.Objects;
@@ -53,6 +55,11 @@ public final class RollbackCommand extends NamespaceWriteCommand {
                 .toList();
         ApiRequest write = inNamespace("POST", "rollbacks")
                 .withBody(new RollbackBody(to, named.isEmpty() ? Optional.empty() : Optional.of(named), isWithRules));
+        Subtree.warnOfThoseBelow(
+                cluster,
+                List.of(namespace),
+                "roll back each by itself; to see which have changed: "
+                        + ShellLine.of("confab diff", "--below", List.of(namespace, to)));
         return isPreview
                 ? DryRunReport.of(cluster.program(), cluster.dryRun(write))
                 : report(cluster, approval.write(cluster, namespace, write));
