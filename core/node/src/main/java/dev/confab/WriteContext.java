@@ -161,11 +161,13 @@ record WriteContext(
                 encryption,
                 permissions.now());
         if (dryRun.isAccepted()) {
-            Warnings.attach(
-                    dryRun.outcome().orElseThrow(),
-                    command,
-                    new Warnings.Step(evaluation.before(), evaluation.result(), permissions.now()),
-                    mayRead);
+            node().writes()
+                    .warnings()
+                    .attach(
+                            dryRun.outcome().orElseThrow(),
+                            command,
+                            new Warnings.Step(evaluation.before(), evaluation.result(), permissions.now()),
+                            mayRead);
         }
         return dryRun;
     }

@@ -19,6 +19,7 @@ import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.api.message.ValueMessages.Contents;
 import dev.confab.internal.api.message.ValueMessages.ListView;
+import dev.confab.internal.api.message.ValueMessages.ListedNamespace;
 import dev.confab.internal.api.message.ValueMessages.NamespacePage;
 import dev.confab.internal.api.message.ValueMessages.NamespaceView;
 import dev.confab.internal.api.message.ValueMessages.PendingList;
@@ -31,6 +32,7 @@ import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.write.ClientSealing;
 import dev.confab.internal.write.FlagWarnings;
+import dev.confab.internal.write.ParentRules;
 import dev.confab.sealing.PublicSealKey;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -278,6 +280,14 @@ public final class ClusterClient implements ClusterReader {
                 .size();
     }
 
+    /** The namespaces at or below the prefix that the user may read, without their contents. */
+    public List<ListedNamespace> namespaces(String prefix) {
+        return pages(ApiRequest.get("namespaces").withText("in", prefix), NamespacePage.class, NamespacePage::next)
+                .stream()
+                .flatMap(page -> page.namespaces().stream())
+                .toList();
+    }
+
     public HeadView head() {
         return send(ApiRequest.get("head"), HeadView.class);
     }
@@ -399,9 +409,10 @@ public final class ClusterClient implements ClusterReader {
         if (key.isEmpty()) {
             return new Outgoing(withoutNulls(values.keySet(), values), Optional.empty());
         }
-        withoutNulls(values.keySet(), values)
-                .forEach((name, value) ->
-                        FlagWarnings.orOfSyntax(namespace, name, value, true).forEach(filter.printer(program)));
+        Map<String, String> plaintext = withoutNulls(values.keySet(), values);
+        plaintext.forEach((name, value) ->
+                FlagWarnings.orOfSyntax(namespace, name, value, true).forEach(filter.printer(program)));
+        ParentRules.ofPlaintext(namespace, plaintext, this::readableRules).forEach(program::warn);
         ClientSealing sealing = sealing(namespace);
         return new Outgoing(
                 withoutNulls(values.keySet(), sealing.seal(key.get(), values)),

@@ -126,6 +126,10 @@ public final class CheckedWrites {
         return new Rehearsal(evaluate(now, state, cause, look), look.failure());
     }
 
+    public Warnings warnings() {
+        return checks.warnings();
+    }
+
     /** For one write or preview. */
     public Encryption encryption() {
         return new Encryption(checks.keyring());
@@ -258,7 +262,7 @@ public final class CheckedWrites {
                                     .map(own -> own.undoneIn(state))
                                     .orElse(seen)
                             : seen;
-                    Warnings.attach(outcome, command, new Warnings.Step(before, state, checks.now()), by.mayRead());
+                    warnings().attach(outcome, command, new Warnings.Step(before, state, checks.now()), by.mayRead());
                 }
             } finally {
                 told.complete(outcome);

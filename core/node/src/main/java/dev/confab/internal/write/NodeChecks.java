@@ -83,6 +83,10 @@ public final class NodeChecks {
         return keyring;
     }
 
+    Warnings warnings() {
+        return new Warnings(ruleCache);
+    }
+
     Instant now() {
         return clock.instant();
     }
