@@ -162,6 +162,26 @@ describe('editing', { timeout: 1_800_000 }, () => {
         await person.sees('urls[0] has a mask in it');
     });
 
+    test("warns of a parent's rule before it saves", async () => {
+        await cluster.api('PATCH namespaces', { namespaces: { capped: { rules: { size: 'type=integer max=50' } } } });
+        await store('uncapped', { size: 51 });
+        await person.open('compare?from=uncapped&to=capped/app');
+        await person.click('Choose all', 'Copy the chosen keys into the draft', 'Review 1 change');
+        await person.sees(/size in capped.app breaks a rule of capped/);
+    });
+
+    test('warns of temporary values in a comparison', async () => {
+        await store('sale/a', { size: 1 });
+        await store('shop/a', { size: 2, same: 'x' });
+        for (const key of ['sale/a/banner', 'sale/a/same', 'shop/a/size']) {
+            await cluster.api(`PUT keys/${key}?expiresAfter=1h`, 'x');
+        }
+        await person.open('compare?from=sale&to=shop');
+        await person.sees('sale/a has 2 temporary values, which a copy makes permanent.');
+        assert.equal(await person.page.getByRole('checkbox', { name: 'temporary' }).count(), 1);
+        await person.inspect('compare-temporary');
+    });
+
     test('copies a list whole, as a rollout', async () => {
         await store('source', { 'hosts[0]': 'a', 'hosts[1]': 'ftp://u:hunter2@b' });
         await store('target', { 'hosts[0]': 'x', 'hosts[1]': 'y', 'hosts[2]': 'z' });

@@ -6,7 +6,7 @@ import { addToDraft, draft, draftOf, unitsOf } from '../draft.js';
 import { listOf, readList, wholeList } from '../lists.js';
 import { copiedOrder } from '../order.js';
 import { useDraftRights } from '../proposals/rights.js';
-import { Form, all, button, count, field, go, link, loaded, muted, note, pages, row, submit } from '../ui.js';
+import { Form, all, badge, button, count, field, go, link, loaded, muted, note, pages, row, submit } from '../ui.js';
 import { isHidden, isSealed, keyName } from '../values.js';
 
 /** @param {import('../ui.js').ViewProps} props */
@@ -47,7 +47,7 @@ const idOf = ({ keys }) => keys.join('\n') + '\n';
 
 /** @param {{difference: Api['Difference'], lists?: string[], base: string, reveal: import('../values.js').Reveal}} props */
 function Pair({ difference, lists, base, reveal }) {
-    const { namespace, to: source, sealed, changes: list, moves = [] } = difference;
+    const { namespace, to: source, sealed, changes: list, moves = [], expiries = [] } = difference;
     const { missing } = useDraftRights([namespace]);
     const [chosen, choose] = useState(/** @type {Set<string>} */ (new Set()));
     const drafted = unitsOf(draft.use().filter((change) => change.namespace === namespace)).length;
@@ -91,8 +91,10 @@ function Pair({ difference, lists, base, reveal }) {
     const unitOf = ({ key }) => listOf(lists, key) ?? key;
     /** @param {Api['Change']} change */
     const isCopyable = ({ after = '' }) => !obstacle && !isSealed(after);
+    const temporary = new Set(expiries.filter(({ after }) => after).map(({ key }) => listOf(lists, key) ?? key));
     /** @param {Api['Change']} change */
-    const name = (change) => choice(unitOf(change), keyName(change.key), !isCopyable(change));
+    const name = (change) =>
+        choice(unitOf(change), all(keyName(change.key), temporary.has(unitOf(change)) && badge('warn', 'temporary')), !isCopyable(change));
     /** The place of an added key comes with its value. @param {import('../changes.js').Move} move */
     const moved = (move) => (presentKeys(move).length > 0 ? choice(idOf(move), movedKeys(move), Boolean(missing)) : movedKeys(move));
     // Also the rows that are not shown yet.
@@ -105,6 +107,7 @@ function Pair({ difference, lists, base, reveal }) {
             Form,
             { onSubmit: copy },
             h('h2', null, namespace),
+            temporary.size > 0 && note('warn', `${source} has ${count(temporary.size, 'temporary value')}, which a copy makes permanent.`),
             row(
                 button(isAllChosen ? 'Choose none' : 'Choose all', () => choose(new Set(isAllChosen ? [] : units)), {
                     class: 'small',

@@ -64,10 +64,7 @@ final class DirectoryExport {
             throw new RefusedException("there is no key or rule" + (path == null ? "" : " at or below " + path)
                     + " that you may read; nothing was exported");
         }
-        cluster.temporaryValues()
-                .filter(value -> namespaces.containsAll(value.namespaces()))
-                .forEach(value -> program.warn(
-                        value.id() + " is exported with its temporary value, which ends at " + value.due()));
+        ExportCommand.warnOfTemporaryValues(cluster, namespaces);
         Set<String> files = new ExportFiles(directory, ExportFiles::isTaken).write(textsByPath);
         warnIfNotPortable(files);
         return Report.done(
