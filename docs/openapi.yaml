@@ -785,6 +785,7 @@ paths:
       operationId: getUsage
       summary: Asks all nodes which applications read the keys of that page of entries.
       parameters: [{$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/namespaceName'},
+                   {name: own, in: query, schema: {type: boolean}, description: 'All keys of the namespace itself, in place of a page. Needs a node of 0.9.0.'},
                    {name: filter, in: query, schema: {type: string}},
                    {name: after, in: query, schema: {type: string}}]
       responses:

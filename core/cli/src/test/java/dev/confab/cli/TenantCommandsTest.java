@@ -13,6 +13,7 @@ import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.http.HttpApi;
 import dev.confab.model.Outcome;
+import dev.confab.schema.Rule;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestIssuer;
 import dev.confab.testing.TestSealKey;
@@ -93,6 +94,65 @@ final class TenantCommandsTest {
         assertThat(run("bob", "get prod/globex/orders").exitCode()).isOne();
         done("root", "access revoke user:bob prod");
         assertThat(run("bob", "get prod").exitCode()).isOne();
+    }
+
+    @Test
+    void shouldExplainTheLowerGrantsOfWhoeverLeaves() {
+        done("root", "access grant user:lea leaving/a ADMIN");
+        done("root", "access grant user:lea --exact leaving READ");
+        done("root", "access grant group:leavers leaving/b WRITE");
+
+        assertThat(done("root", "access explain user:lea --everything").out())
+                .contains(
+                        "below: ADMIN on leaving/a",
+                        "below: READ on exactly leaving",
+                        "names the group: WRITE on leaving/b")
+                .doesNotContain("user:acme");
+        assertThat(run("acme", "access explain user:lea --everything").toString())
+                .doesNotContain("leaving");
+    }
+
+    @Test
+    void shouldNameWhatOutlivesTheKeysOnlyToThoseWhoMaySeeIt() {
+        voter.sealing("retired").to(TestSealKey.generate().publicKey()).join();
+        done("root", "put retired a hunter2");
+        done("root", "access grant user:rita retired WRITE");
+        done("root", "access grant user:ralf retired/eu READ");
+
+        assertThat(run("root", "remove retired --all-keys").err()).contains("user:rita", "user:ralf");
+        assertThat(done("rita", "remove retired --all-keys --yes").toString())
+                .contains("committed", "the seal of retired", "user:rita")
+                .doesNotContain("user:ralf", "hunter2");
+    }
+
+    @Test
+    void shouldWarnOfAParentsRuleOnlyThoseWhoMayReadIt() throws IOException {
+        voter.schema("ruled").set(Rule.parse("size", "type=integer max=50")).join();
+        voter.sealing("ruled/app/secrets")
+                .to(TestSealKey.generate().publicKey())
+                .join();
+        done("root", "access grant user:otto ruled/app WRITE");
+        Path files = home.resolve("overrides");
+        Files.writeString(Files.createDirectories(files.resolve("ruled")).resolve("app.properties"), "size=52");
+
+        for (String command : List.of(
+                "put ruled/app size 51", "put ruled/app/secrets size 51", "plan " + files + " --in ruled/app")) {
+            assertThat(run("root", command).err()).containsOnlyOnce("breaks a rule of ruled");
+            assertThat(run("otto", command).err()).doesNotContain("breaks", "needs");
+        }
+    }
+
+    @Test
+    void shouldWarnOfTheTemporaryValuesOfAnExport() {
+        done("root", "put sale banner on --for 1h");
+        done("root", "put sale/eu discount 5 --for 1h");
+
+        Ended export = done("root", "export sale");
+
+        assertThat(export.out()).isEqualTo("banner=on\n");
+        assertThat(export.err())
+                .contains("sale:banner is exported with its temporary value")
+                .doesNotContain("discount");
     }
 
     @Test

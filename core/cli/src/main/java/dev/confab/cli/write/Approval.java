@@ -27,6 +27,8 @@ public final class Approval {
     private boolean isGiven;
 
     private boolean isLimitedToNamedKeys;
+    private int unaskedKeysMax = 1;
+    private String notes = "";
 
     public boolean isGiven() {
         return isGiven;
@@ -35,6 +37,12 @@ public final class Approval {
     /** Says that the command leaves alone the keys that it was not given, so a busy namespace need not keep it from changing one key. */
     void limitToNamedKeys() {
         isLimitedToNamedKeys = true;
+    }
+
+    /** Asks even for a single key, and shows those lines between the difference and the question. */
+    void askAlways(String lines) {
+        unaskedKeysMax = 0;
+        notes = lines;
     }
 
     /**
@@ -104,20 +112,25 @@ public final class Approval {
         } else if (isAsked || Diff.reorders(differences)) {
             console.err().print(Diff.text(differences, DiffContext.of(program))); // out is for JSON alone
         }
+        if (isAsked || !program.isJson()) {
+            console.err().print(notes);
+            console.err().flush();
+        }
         if (isAsked) {
             console.err().print(preview.rollouts().text());
             int keys = Diff.keys(differences);
+            String count = keys + (keys == 1 ? " key" : " keys");
             confirm(
                     console,
-                    "this changes " + keys + " keys",
-                    keys > 1 ? "Change " + keys + " keys?" : "Change the order of the keys?");
+                    "this changes " + count,
+                    keys > unaskedKeysMax ? "Change " + count + "?" : "Change the order of the keys?");
         }
     }
 
     /** Moves alone do not stop a script. */
     private boolean isAsked(ConfabCommand program, Collection<DifferenceView> differences) {
         return !isGiven
-                && (Diff.keys(differences) > 1
+                && (Diff.keys(differences) > unaskedKeysMax
                         || (Diff.reorders(differences) && program.console().isTerminal()));
     }
 

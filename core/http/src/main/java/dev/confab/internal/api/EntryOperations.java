@@ -87,8 +87,30 @@ final class EntryOperations {
 
     /** The readers of a shared layer are other tenants too, so without the right to read below it only the namespace's own applications are named. */
     static Record usage(Call call) {
+        if (call.query().is("own")) {
+            return usageOfOwnKeys(call);
+        }
         List<String> layers = readableLayers(call);
-        List<String> keys = keys(call, layers).page();
+        return usage(call, layers, keys(call, layers).page());
+    }
+
+    /** Not in pages, since each would ask all nodes again. */
+    private static UsageView usageOfOwnKeys(Call call) {
+        String namespace = call.readableNamespace();
+        if (Stream.of("filter", "after", "layer")
+                .anyMatch(name -> !call.query().all(name).isEmpty())) {
+            throw new IllegalArgumentException(
+                    "own gives all keys of the namespace; leave out filter, after and layer");
+        } else if (!call.maySeeReadersOf(namespace)) {
+            throw new Problem(Problem.Type.DENIED, "you may not read all namespaces that inherit from " + namespace);
+        }
+        return usage(
+                call,
+                List.of(namespace),
+                call.state().namespace(namespace).values().sortedKeys());
+    }
+
+    private static UsageView usage(Call call, List<String> layers, List<String> keys) {
         Set<String> ownApplications = new HashSet<>();
         List<KeyReaders> found = new ArrayList<>();
         long silent = 0;

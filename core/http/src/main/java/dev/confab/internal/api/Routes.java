@@ -42,7 +42,7 @@ final class Routes {
             Route.json("GET /v1/comparisons", "from to start", BLOCKING, TreeOperations::compare),
             Route.json("GET /v1/entries/{namespace}", "filter after layer", BLOCKING, EntryOperations::entries),
             Route.json("GET /v1/hidden-keys/{namespace}", "", BLOCKING, HiddenKeyViews::ofNamespace),
-            Route.json("GET /v1/usage/{namespace}", "filter after layer", BLOCKING, EntryOperations::usage),
+            Route.json("GET /v1/usage/{namespace}", "filter after layer own", BLOCKING, EntryOperations::usage),
             Route.json("GET /v1/layer-lists/{namespace}", "", BLOCKING, LayerListOperation::lists),
             Route.json("GET /v1/flags/{namespace}", "name after layer", BLOCKING, FlagOperations::list),
             Route.json("POST /v1/flag-trials/{namespace}", "name after layer", QUESTION, FlagOperations::trial),
