@@ -99,7 +99,12 @@ final class WholeBackupTest {
 
         try (Confab restored = start("restored", A_YEAR.age(Duration.ofDays(365)))) {
             awaitCompacted(restored);
-            // YEAR
+            assertThat(run("history", "--in", "prod", "--since", "365d ago")
+                            .out()
+                            .lines()
+                            .filter(line -> line.contains("OPS-")))
+                    .hasSize(6_000)
+                    .allMatch(line -> line.contains("prod/"));
             assertThat(restored.map("prod/service-0")
                             .history(HistoryRange.last(1_000))
                             .commits())
