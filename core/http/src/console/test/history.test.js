@@ -13,11 +13,16 @@ test('says where a history begins, and that it leaves out the namespaces below',
     for (let size = 0; size < 6; size++) {
         await cluster.api('PATCH namespaces/prod', { values: { size } });
     }
+    await cluster.confab('label prod now');
     const root = await Person.at(browser, `${cluster.url}#token=${await cluster.provider.token('root')}`);
 
     await root.open('history?ns=prod');
     await root.sees('The complete history begins at revision', 'The namespaces below are left out');
-    await root.page.screenshot({ path: 'target/history-begins.png' });
+    await root.inspect('history-begins');
+    for (const view of ['difference?ns=prod&from=now', 'rollback?ns=prod&to=now']) {
+        await root.open(view);
+        await root.sees('The namespaces below are left out');
+    }
 
     await root.open('history?ns=prod/orders');
     await root.page

@@ -10,7 +10,6 @@ import { pathTitle } from './tree.js';
 export function History({ at }) {
     const { ns, key, upTo } = at;
     const page = useApi('History', 'history/-', { query: { namespaceName: ns, key, upTo, pageBytes: 200_000 } });
-    const below = useApi('Tree', key ? '' : 'tree', { query: { in: ns } });
     /** @param {Api['History']['commits'][number]} commit */
     const card = ({ revision, author, reason, rolledBackBy, ...commit }) =>
         h(
@@ -34,15 +33,19 @@ export function History({ at }) {
     return all(
         pathTitle(ns, key ? `History of ${key} in ` : 'History of '),
         moments(at),
-        !key &&
-            Boolean(below.data?.branches.length) &&
-            h('p', null, muted('The namespaces below are left out. Each has a history of its own.')),
+        !key && h(WithoutBelow, { ns }),
         loaded(page, ({ commits, next, ...rest }) => [
             omissions(rest),
             commits.length > 0 ? commits.map(card) : h('p', { class: 'empty' }, 'The history has no change of this.'),
             pages('history', at, 'upTo', next),
         ]),
     );
+}
+
+/** For a view of one namespace, if the user may read others below it. @param {{ns: string}} props */
+export function WithoutBelow({ ns }) {
+    const { data } = useApi('Tree', 'tree', { query: { in: ns } });
+    return data?.branches.length ? h('p', null, muted('The namespaces below are left out. Each has a history of its own.')) : null;
 }
 
 /** What a page of the history lacks. @param {Omit<Api['Audit'], 'commits'>} page */
@@ -67,6 +70,7 @@ export function Difference({ at }) {
     return all(
         pathTitle(at.ns, 'Two moments of '),
         moments(at),
+        h(WithoutBelow, { ns: at.ns }),
         loaded(found, (data) => [
             h(Changes, { difference: data, reveal: found.reveal, titles: [`At ${at.from}`, at.to ? `At ${at.to}` : 'Now'] }),
             row(link(`Roll back to ${at.from}`, 'rollback', { ns: at.ns, to: at.from })),

@@ -6,6 +6,7 @@ import { save } from '../save.js';
 import { Form, all, count, go, link, loaded, muted, note, reasonField, submit } from '../ui.js';
 import { verdict } from '../values.js';
 import { useWork } from '../work.js';
+import { WithoutBelow } from './history.js';
 
 /** @param {import('../ui.js').ViewProps} props */
 export function Rollback({ at: { ns, key, to } }) {
@@ -21,6 +22,7 @@ export function Rollback({ at: { ns, key, to } }) {
     }
     return all(
         h('h1', null, `Roll ${key ?? ns} back to ${to.replace(/^\d+$/, 'revision $&')}`),
+        !key && h(WithoutBelow, { ns }),
         loaded(shared, ({ commits, more }) => [
             commits.map(warning),
             more && note('warn', 'It also undoes older commits, which may have changed other namespaces too.'),
