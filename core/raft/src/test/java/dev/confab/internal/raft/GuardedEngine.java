@@ -70,6 +70,15 @@ public final class GuardedEngine implements AutoCloseable {
             AcknowledgedPositionStore positionStore,
             Transport transport,
             EngineDefect... leftOut) {
+        this(options, positionStore, transport, List.of(SELF, B, C), leftOut);
+    }
+
+    private GuardedEngine(
+            LedgerOptions options,
+            AcknowledgedPositionStore positionStore,
+            Transport transport,
+            List<MemberId> voters,
+            EngineDefect... leftOut) {
         VoterId self = VoterId.of(SELF);
         RaftMessages messages =
                 new RaftMessages(self, transport, peer -> Optional.of(NOWHERE), TimeoutScale.NONE, Set.of(leftOut));
@@ -100,12 +109,17 @@ public final class GuardedEngine implements AutoCloseable {
         raftGuards = new RaftGuards(context, positionStore, files.log(), nanos::get, Set.of(leftOut));
         guardChain = new GuardChain(context, raftGuards.inOrder());
         messages.guard(guardChain);
-        context.getCluster().bootstrap(List.of(SELF, B, C));
+        context.getCluster().bootstrap(voters);
         run(() -> {});
     }
 
     /** An engine that adds a reply to that list for each request that it sends; the test completes them. */
     static GuardedEngine answeredBy(List<CompletableFuture<byte[]>> replies, Path directory, EngineDefect... leftOut) {
+        return answeredBy(replies, directory, List.of(SELF, B, C), leftOut);
+    }
+
+    static GuardedEngine answeredBy(
+            List<CompletableFuture<byte[]>> replies, Path directory, List<MemberId> voters, EngineDefect... leftOut) {
         Transport transport = transport(() -> {
             CompletableFuture<byte[]> reply = new CompletableFuture<>();
             replies.add(reply);
@@ -115,6 +129,7 @@ public final class GuardedEngine implements AutoCloseable {
                 LedgerFixtures.options(directory, ELECTION_TIMEOUT, HEARTBEAT),
                 new InMemoryAcknowledgedPosition(AcknowledgedPosition.NOTHING),
                 transport,
+                voters,
                 leftOut);
     }
 

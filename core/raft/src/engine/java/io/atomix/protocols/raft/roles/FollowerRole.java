@@ -21,7 +21,9 @@ import io.atomix.protocols.raft.utils.Quorum;
 import io.atomix.storage.journal.Indexed;
 import io.atomix.utils.concurrent.Scheduled;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -38,6 +40,10 @@ public class FollowerRole extends ActiveRole {
      */
     private static final int WAITS_TO_CATCH_UP_MAX = 2;
 
+    /** The numbers of the polls that may still make this voter stand. They overlap if answers are slow. */
+    private final Set<Long> openPolls = new HashSet<>();
+
+    private long polls;
     private Scheduled timer;
     private int waitedToCatchUp;
 
@@ -96,7 +102,9 @@ public class FollowerRole extends ActiveRole {
             stand();
             return;
         }
-        Quorum quorum = new Quorum(raft.getCluster().getQuorum(), this::polled);
+        long number = ++polls;
+        openPolls.add(number);
+        Quorum quorum = new Quorum(raft.getCluster().getQuorum(), isInFavour -> polled(number, isInFavour));
         PollRequest request = pollRequest();
         others.forEach(voter -> raft.getProtocol()
                 .poll(voter.memberId(), request)
@@ -143,8 +151,8 @@ public class FollowerRole extends ActiveRole {
     }
 
     /** A leader may have been heard meanwhile, and then the timer is its own. */
-    private void polled(boolean isMajorityInFavour) {
-        if (raft.getLeader() != null) {
+    private void polled(long number, boolean isMajorityInFavour) {
+        if (!openPolls.remove(number) || raft.getLeader() != null) {
             return;
         }
         if (isMajorityInFavour) {
@@ -173,6 +181,26 @@ public class FollowerRole extends ActiveRole {
         CompletableFuture<AppendResponse> answer = super.onAppend(request);
         waitForLeader();
         return answer;
+    }
+
+    /** Two voters whose polls cross would both stand, and split the vote. So one yields, and polls again only after a timeout. */
+    @Override
+    protected PollResponse handlePoll(PollRequest request) {
+        PollResponse answer = super.handlePoll(request);
+        boolean shouldYield = answer.accepted() && !openPolls.isEmpty() && goesFirst(request);
+        if (shouldYield && raft instanceof GuardedRaftContext guarded && guarded.tryYield()) {
+            openPolls.clear();
+            waitForLeader();
+        }
+        return answer;
+    }
+
+    /** The log of an accepted poll is at least as new as this voter's. The newer log goes first, and else the earlier name. */
+    private boolean goesFirst(PollRequest accepted) {
+        PollRequest own = pollRequest();
+        return accepted.lastLogTerm() != own.lastLogTerm()
+                || accepted.lastLogIndex() != own.lastLogIndex()
+                || accepted.candidate().id().compareTo(own.candidate().id()) < 0;
     }
 
     @Override

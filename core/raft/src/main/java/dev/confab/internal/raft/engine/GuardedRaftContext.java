@@ -34,6 +34,7 @@ public final class GuardedRaftContext extends RaftContext {
     private final SlowDiskWarning slowDisk;
     private BooleanSupplier mayStand = () -> true;
     private Consumer<Voters> onOtherVoters = voters -> {};
+    private long yieldedTerm = -1;
     private volatile @Nullable Thread serviceThread;
 
     /** @param leftOut guards to do without: empty but in tests that look at the defect behind one */
@@ -76,6 +77,13 @@ public final class GuardedRaftContext extends RaftContext {
     /** How long a follower or candidate waits for a leader at least. */
     public Duration electionTimeoutWithBackOff() {
         return backOff.applyTo(getElectionTimeout());
+    }
+
+    /** Whether this voter may give up its poll for another's. True once in a term: the other may get no answers, and never stand. */
+    public boolean tryYield() {
+        boolean isFirst = yieldedTerm != getTerm();
+        yieldedTerm = getTerm();
+        return isFirst;
     }
 
     /** Only a newer term counts, as in the engine. */
