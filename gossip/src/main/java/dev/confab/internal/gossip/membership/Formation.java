@@ -251,7 +251,8 @@ public final class Formation implements FormationProtocol {
             if (problems.isEmpty()) {
                 problems.add("an answer of a voter");
             }
-            if (!isVisitor) {
+            // A seed that is in a cluster ends the formation with its answer, so one that was heard is in none.
+            if (!isVisitor && seedProbes.stream().anyMatch(seed -> seed.heard() != null)) {
                 problems.add("this node, " + self + ", is not in its seed list " + seedTexts
                         + " and waits for the seeds to form a cluster");
             }

@@ -176,6 +176,8 @@ class FormationTest {
     void shouldWaitAsAPlainNodeForTheSeeds() {
         Formation plain = Formation.begin(founder("p", 9), seeds(LIST), new Random(1), INTERVAL);
         Map<String, Long> probes = probes(plain.onTick(0));
+        assertThat(plain.outcome().toString()).contains("no answer yet").doesNotContain("seed list");
+        plain.onMessage(B.address(), new Unformed(probes.get("b:1"), new Candidacy(B, LIST, List.of())), 1);
         assertThat(plain.outcome().toString()).contains("is not in its seed list");
         FoundingRecord record = new FoundingRecord(List.of(A, B, C));
         plain.onMessage(C.address(), new Formed(probes.get("c:1"), record), 1);
