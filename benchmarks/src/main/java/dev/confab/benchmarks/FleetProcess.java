@@ -29,6 +29,7 @@ final class FleetProcess {
     private final Path home;
     private final List<String> seeds;
     private final boolean hasTls;
+    private final CollectorPauses pauses = new CollectorPauses();
     private final List<Confab> nodes = new ArrayList<>();
     private final Map<String, Heard> heardByNode = new ConcurrentHashMap<>();
 
@@ -59,10 +60,14 @@ final class FleetProcess {
                 nodes.forEach(FleetProcess::startListenerThread);
                 yield nodes.size();
             }
+            case "term" ->
+                nodes.stream().limit(1).mapToLong(node -> node.status().term()).sum();
+            case "pause" -> pauses.takeLongestMillis();
             case "heard" -> awaitHeard(argument);
             case "used" -> argument.equals("nanos") ? system.getProcessCpuTime() : system.getOpenFileDescriptorCount();
             default ->
-                throw new IllegalArgumentException("expected start, await, prestart, heard or used, found " + question);
+                throw new IllegalArgumentException(
+                        "expected start, await, prestart, term, pause, heard or used, found " + question);
         };
     }
 

@@ -55,6 +55,7 @@ final class LargeFleet implements Harness {
     private final List<Row> rows = new ArrayList<>();
     private final AtomicInteger deaths = new AtomicInteger();
     private int puts;
+    private long term;
 
     /** The unit of all waits; shorter in a quick run. */
     private Duration second = Duration.ZERO;
@@ -81,6 +82,7 @@ final class LargeFleet implements Harness {
             IntStream.range(0, VOTERS).forEach(i -> processes.get(i).ask("start " + i));
             try (Confab writer = new FleetProcess(arguments).start(VOTERS).awaitReady(FleetProcess.PATIENCE)) {
                 writer.listenToPeers(event -> deaths.addAndGet(event.change() == PeerChange.FAILED ? 1 : 0));
+                term = highest("term now");
                 measureFirstPut(writer);
                 if (extent == Extent.ALL) {
                     measureRestAndFaults(writer);
@@ -104,6 +106,7 @@ final class LargeFleet implements Harness {
             processes.forEach(each -> each.ask("prestart listeners"));
         }
         rest(10);
+        add("a rest", 120 * second.toSeconds() + " s");
         long dialsBefore = dials();
         add("the first put two minutes later, to the last listener", put(writer) + " ms");
         add("connections opened during it", String.valueOf(dials() - dialsBefore));
@@ -139,19 +142,30 @@ final class LargeFleet implements Harness {
     }
 
     private void add(String what, String figure) {
-        rows.add(new Row(what, figure, deaths + " deaths reported to the writer so far"));
+        rows.add(new Row(what, figure, disturbances()));
         System.err.println(rows.get(rows.size() - 1));
+    }
+
+    /** What may have distorted a figure. A pause of a shared JVM stops hundreds of nodes at once, which separate machines would not. */
+    private String disturbances() {
+        long before = term;
+        term = highest("term now");
+        return "since the row above: " + (term - before) + " elections, longest collector pause "
+                + highest("pause longest") + " ms; " + deaths + " deaths reported to the writer so far";
+    }
+
+    private long highest(String question) {
+        return processes.stream()
+                .mapToLong(each -> Long.parseLong(each.ask(question)))
+                .max()
+                .orElseThrow();
     }
 
     private long put(Confab writer) {
         String value = "value-" + puts++;
         long begin = System.currentTimeMillis();
         writer.map(LocalCluster.NAMESPACE).put("key", value).join();
-        return processes.stream()
-                        .mapToLong(each -> Long.parseLong(each.ask("heard " + value)))
-                        .max()
-                        .orElseThrow()
-                - begin;
+        return highest("heard " + value) - begin;
     }
 
     private String puts(Confab writer, int count) throws InterruptedException {

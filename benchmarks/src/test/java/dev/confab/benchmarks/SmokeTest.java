@@ -34,7 +34,7 @@ final class SmokeTest {
     @EnabledOnOs(OS.LINUX)
     void shouldMeasureALargeFleet() throws Exception {
         assertThat(new LargeFleet(4, false, LargeFleet.Extent.ALL).run(TINY))
-                .hasSize(12)
+                .hasSize(13)
                 .allSatisfy(row -> assertThat(row.measured()).matches("\\d.*"));
     }
 
