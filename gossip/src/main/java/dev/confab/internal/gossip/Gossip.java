@@ -173,6 +173,11 @@ public final class Gossip implements Steppable {
         membership.probe(address);
     }
 
+    /** Learns whether those peers vote, over open connections or by datagrams. No answer is no suspicion. Thread-safe. */
+    public void probeWithoutDialling(List<PeerId> peers) {
+        membership.probeWithoutDialling(peers);
+    }
+
     /** Says that the founding which the formation abandoned is no longer on disk, and that this nonce is. */
     public void abandoned(long nonce) {
         formation.abandoned(nonce);

@@ -149,6 +149,20 @@ final class MembershipEndpoint {
         membership.probe(address).forEach(this::send);
     }
 
+    /** See {@link Gossip#probeWithoutDialling}. Thread-safe. */
+    void probeWithoutDialling(List<PeerId> peers) {
+        gossipMessenger.run(() -> peers.forEach(peer -> addressOf(peer).ifPresent(this::sendBareProbe)));
+    }
+
+    private void sendBareProbe(Address to) {
+        byte[] probe = MembershipCodec.encode(membership.bareProbe());
+        if (gossipMessenger.transport().state(to) == ConnectionState.CONNECTED) {
+            var unused = gossipMessenger.sendTellingRefusal(to, MESSAGES, probe);
+        } else {
+            gossipMessenger.sendDatagram(to, PROBES, probe);
+        }
+    }
+
     /** See {@link Membership#probeForView}. */
     void probeForView(Address address) {
         membership.probeForView(address, gossipMessenger.nanoTime()).forEach(this::send);

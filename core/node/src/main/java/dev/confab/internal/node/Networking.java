@@ -8,8 +8,6 @@ import dev.confab.internal.gossip.DnsDiscoveryAccess;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.NodeLoop;
 import dev.confab.internal.gossip.Survey;
-import dev.confab.internal.gossip.membership.Member;
-import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.health.ConnectionMonitor;
 import dev.confab.internal.health.SeedContacts;
@@ -35,7 +33,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a node that talk to others: transport, gossip and the route to the leader. It receives no messages before {@link #open}. Thread-safe. */
@@ -45,9 +42,6 @@ final class Networking {
 
     /** For a node with {@code founders} until it is ready. */
     private static final Duration FOUNDING_DISCOVERY_INTERVAL = Duration.ofSeconds(1);
-
-    /** How many likely voters are tried in turn for a write while the leader is unknown. */
-    private static final int LIKELY_VOTERS = 7;
 
     final Transport transport;
     final Gossip gossip;
@@ -115,23 +109,13 @@ final class Networking {
                 name,
                 callers,
                 made::addressOf,
-                leaderSearch(made, transport.voters().isSet() ? LIKELY_VOTERS : Long.MAX_VALUE));
+                new LeaderSearch(new LeaderCandidates(made, transport, options.seeds()), System::nanoTime, random));
         this.survey = new Survey(name, transport, loop, System::nanoTime);
         this.histories = new HistoryExchange(made, transport, route::leader, random);
     }
 
     private Optional<PeerId> knownLeader() {
         return route.leader();
-    }
-
-    private static LeaderSearch leaderSearch(Gossip gossip, long askedMax) {
-        return new LeaderSearch(
-                () -> gossip.voterCandidates().stream()
-                        .limit(askedMax)
-                        .map(Member::id)
-                        .toList(),
-                peer -> Stream.ofNullable(gossip.members().get(peer)).anyMatch(MemberView::isVoter),
-                System::nanoTime);
     }
 
     /** What the parts that build on this one need. */

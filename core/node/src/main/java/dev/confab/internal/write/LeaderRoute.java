@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the leader and brings it batches: to this node's own ledger where that leads, else over the network. A node that does
- * not vote asks one peer after the other until one knows. Also the other end: takes batches that peers bring. Thread-safe.
+ * not vote follows its {@link LeaderSearch}. Also the other end: takes batches that peers bring. Thread-safe.
  */
 public final class LeaderRoute implements Route {
 
@@ -164,17 +164,16 @@ public final class LeaderRoute implements Route {
         Throwable cause = failure == null ? null : Failures.unwrap(failure);
         boolean leads =
                 cause == null || cause instanceof InvalidTokenException || cause instanceof TokenPendingException;
-        if (cause instanceof TransportException && asked.equals(confirmed)) {
-            search.onLeaderFailed(asked);
+        if (cause instanceof TransportException) {
+            search.onSilent(asked);
         }
         confirmed = leads ? asked : null;
         if (leads) {
+            search.onFound();
             hint = asked;
         } else if (cause instanceof NotLeaderException notLeader) {
-            hint = notLeader
-                    .leader()
-                    .filter(leader -> !leader.equals(asked) && !leader.equals(self))
-                    .orElse(null);
+            Optional<PeerId> named = notLeader.leader().filter(leader -> !leader.equals(asked) && !leader.equals(self));
+            hint = search.onNotLeader(asked, named).orElse(null);
         } else {
             hint = null;
         }
@@ -195,16 +194,20 @@ public final class LeaderRoute implements Route {
     private CompletableFuture<byte[]> onPropose(Hello from, BearerToken token, byte[] items) {
         Ledger own = ledger();
         if (own == null || (token.isPresent() && !own.isLeader())) {
-            return CompletableFuture.completedFuture(AnswersCodec.encodeNotLeader(leader()));
+            return referral();
         }
         return propose(own, from.certificate(), token, items)
                 .thenApply(answers -> AnswersCodec.encode(
                         answers, from.supportedRules().version() > Rules.FIRST ? ownBackups.get() : BackupState.UNUSED))
                 .exceptionallyCompose(failure -> {
                     Throwable cause = Failures.unwrap(failure);
-                    return cause instanceof NotLeaderException
-                            ? CompletableFuture.completedFuture(AnswersCodec.encodeNotLeader(leader()))
-                            : CompletableFuture.failedFuture(cause);
+                    return cause instanceof NotLeaderException ? referral() : CompletableFuture.failedFuture(cause);
                 });
+    }
+
+    private CompletableFuture<byte[]> referral() {
+        Ledger own = voting();
+        return CompletableFuture.completedFuture(
+                AnswersCodec.encodeNotLeader(own == null ? search.referral(hint) : own.leader()));
     }
 }

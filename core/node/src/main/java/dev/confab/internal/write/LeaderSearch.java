@@ -2,51 +2,141 @@ package dev.confab.internal.write;
 
 import dev.confab.gossip.wire.PeerId;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a node that does not vote asks who leads: one peer after the other. Just after its leader has failed, it asks only the other voters.
- * Followers would name the old leader, and each node that is cut off with it would cost a timeout. Thread-safe.
+ * Whom a node that does not vote asks who leads, and whom it names if it is asked. Only voters hear of elections, so it asks them first.
+ * Each other peer costs a connection, and those of releases before 0.9.0 name the leader that they last wrote to. But all voters that it
+ * knows may have been replaced, so in the end it asks every peer. Thread-safe.
  */
 public final class LeaderSearch {
 
-    /** Long enough for an election. It must end, because this node may not know the present voters. */
+    /** Long enough for an election. Afterwards, every second question goes to any peer. */
     static final Duration VOTERS_ONLY = Duration.ofSeconds(3);
 
-    private record Failure(PeerId leader, long nanos) {}
+    /** For how long only a voter's word leads back to a node that did not answer. */
+    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
-    private final Supplier<List<PeerId>> peers;
-    private final Predicate<PeerId> isVoter;
+    /** Former voters can name each other in a circle. */
+    private static final int REFERRALS_MAX = 4;
+
+    /** How many peers are probed beside each question that may not reach a voter. */
+    private static final int PROBES = 64;
+
+    /** What the membership knows. Thread-safe; does not block. */
+    public interface Peers {
+
+        /** The living peers that may be asked. */
+        List<PeerId> all();
+
+        /** Whether that peer voted when it was last heard, or is a seed that has not been heard yet. */
+        boolean isLikelyVoter(PeerId peer);
+
+        /** Lets {@link #isLikelyVoter} catch up, as far as that needs no new connection. */
+        void probe(List<PeerId> peers);
+    }
+
+    private final Peers peers;
     private final LongSupplier nanoTime;
-    private final AtomicInteger turn = new AtomicInteger();
-    private volatile @Nullable Failure failure;
+    private final RandomGenerator random;
+    private @Nullable Attempts attempts; // null while the leader is known
 
-    public LeaderSearch(Supplier<List<PeerId>> peers, Predicate<PeerId> isVoter, LongSupplier nanoTime) {
+    /** What has happened since the leader last answered. */
+    private static final class Attempts {
+        final long beginNanos;
+        final Map<PeerId, Long> silentNanos = new HashMap<>();
+        final Set<PeerId> probed = new HashSet<>();
+        int votersAsked;
+        int othersAsked;
+        int referrals;
+
+        Attempts(long beginNanos) {
+            this.beginNanos = beginNanos;
+        }
+    }
+
+    public LeaderSearch(Peers peers, LongSupplier nanoTime, RandomGenerator random) {
         this.peers = peers;
-        this.isVoter = isVoter;
         this.nanoTime = nanoTime;
+        this.random = random;
     }
 
-    void onLeaderFailed(PeerId leader) {
-        failure = new Failure(leader, nanoTime.getAsLong());
+    synchronized void onFound() {
+        attempts = null;
     }
 
-    /** Null if no peer is known. */
-    @Nullable
-    PeerId next() {
-        List<PeerId> all = peers.get();
-        Failure last = failure;
-        List<PeerId> voters = last == null || nanoTime.getAsLong() - last.nanos() >= VOTERS_ONLY.toNanos()
-                ? List.of()
-                : all.stream()
-                        .filter(peer -> isVoter.test(peer) && !peer.equals(last.leader()))
-                        .toList();
-        List<PeerId> choice = voters.isEmpty() ? all : voters;
-        return choice.isEmpty() ? null : choice.get(Math.floorMod(turn.getAndIncrement(), choice.size()));
+    synchronized void onSilent(PeerId asked) {
+        long now = nanoTime.getAsLong();
+        attempts().silentNanos.values().removeIf(nanos -> now - nanos >= VOTERS_ONLY.toNanos());
+        attempts().silentNanos.put(asked, now);
+    }
+
+    /** That peer does not lead, and may have named a node. Returns that node if it is worth asking. */
+    synchronized Optional<PeerId> onNotLeader(PeerId asked, Optional<PeerId> named) {
+        peers.probe(List.of(asked)); // it may have got or lost its vote
+        boolean mayFollow = ++attempts().referrals <= REFERRALS_MAX;
+        return named.filter(node -> mayFollow && (peers.isLikelyVoter(asked) || !wasSilent(node, RETRY_AFTER)));
+    }
+
+    /** Whom to ask without a referral; null if no peer is known. */
+    synchronized @Nullable PeerId next() {
+        List<PeerId> all = peers.all();
+        if (all.isEmpty()) {
+            return null;
+        }
+        Attempts made = attempts();
+        made.referrals = 0;
+        List<PeerId> voters = all.stream()
+                .filter(peer -> peers.isLikelyVoter(peer) && !wasSilent(peer, VOTERS_ONLY))
+                .toList();
+        boolean isVotersTurn = nanoTime.getAsLong() - made.beginNanos < VOTERS_ONLY.toNanos()
+                || (made.votersAsked + made.othersAsked) % 2 == 0;
+        if (isVotersTurn && !voters.isEmpty()) {
+            return voters.get(Math.floorMod(made.votersAsked++, voters.size()));
+        }
+        probeMore(all, made.probed);
+        return all.get(Math.floorMod(made.othersAsked++, all.size()));
+    }
+
+    private void probeMore(List<PeerId> all, Set<PeerId> probed) {
+        List<PeerId> more = all.stream()
+                .filter(peer -> !probed.contains(peer))
+                .limit(PROBES)
+                .toList();
+        probed.addAll(more);
+        peers.probe(more);
+    }
+
+    /**
+     * Whom this node names if it is asked: a voter, or the leader that it last heard of. It does not always name a voter, because what it
+     * knows of them may be old too, and earlier releases follow referrals without a limit.
+     */
+    synchronized Optional<PeerId> referral(@Nullable PeerId lastLeader) {
+        List<PeerId> all = peers.all();
+        List<PeerId> voters = all.stream().filter(peers::isLikelyVoter).toList();
+        int choice = random.nextInt(voters.size() + 1);
+        return choice < voters.size()
+                ? Optional.of(voters.get(choice))
+                : Optional.ofNullable(lastLeader).filter(all::contains);
+    }
+
+    private boolean wasSilent(PeerId peer, Duration within) {
+        Long nanos = attempts().silentNanos.get(peer);
+        return nanos != null && nanoTime.getAsLong() - nanos < within.toNanos();
+    }
+
+    private Attempts attempts() {
+        if (attempts == null) {
+            attempts = new Attempts(nanoTime.getAsLong());
+        }
+        return attempts;
     }
 }

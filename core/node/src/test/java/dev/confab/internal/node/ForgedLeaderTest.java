@@ -13,8 +13,8 @@ import dev.confab.internal.raft.NotTakenException;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.write.BearerToken;
 import dev.confab.internal.write.Callers;
+import dev.confab.internal.write.FixedPeers;
 import dev.confab.internal.write.LeaderRoute;
-import dev.confab.internal.write.LeaderSearch;
 import dev.confab.model.Outcome;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestCluster;
@@ -77,7 +77,7 @@ final class ForgedLeaderTest {
                 PeerId.of("follower"),
                 callers(follower),
                 peer -> Optional.of(leader.advertised()),
-                new LeaderSearch(() -> List.of(LEADER), peer -> false, System::nanoTime));
+                FixedPeers.searchAmong(LEADER));
     }
 
     private static Callers callers(Transport transport) {

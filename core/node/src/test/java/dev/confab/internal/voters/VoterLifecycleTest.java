@@ -44,8 +44,8 @@ import dev.confab.internal.state.Limits;
 import dev.confab.internal.state.State;
 import dev.confab.internal.watch.ListenerRegistry;
 import dev.confab.internal.write.Callers;
+import dev.confab.internal.write.FixedPeers;
 import dev.confab.internal.write.LeaderRoute;
-import dev.confab.internal.write.LeaderSearch;
 import dev.confab.testing.CommitHistory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,8 +159,7 @@ final class VoterLifecycleTest {
                 transport,
                 gossip,
                 callers,
-                new LeaderRoute(
-                        SELF, callers, gossip::addressOf, new LeaderSearch(List::of, peer -> false, System::nanoTime)),
+                new LeaderRoute(SELF, callers, gossip::addressOf, FixedPeers.searchAmong()),
                 replica,
                 new PeerProgress(VoterNames.UNSET),
                 new Readiness("a", new PeerRejections(System::nanoTime)),

@@ -16,8 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +42,7 @@ final class LeaderRouteTest {
                 new Callers(start("d"), token -> new CompletableFuture<>(), (task, delay) -> {}),
                 peer -> Optional.of(other.advertised())
                         .filter(address -> !peer.name().equals("unknown")),
-                new LeaderSearch(() -> List.of(known), peer -> false, System::nanoTime));
+                FixedPeers.searchAmong(known));
     }
 
     private Transport start(String name) {
@@ -143,19 +141,5 @@ final class LeaderRouteTest {
                 .isCompletedExceptionally();
 
         assertThat(arrived).isEmpty();
-    }
-
-    @Test
-    void shouldAskOnlyTheOtherVotersForAWhileAfterTheLeaderHasFailed() {
-        List<PeerId> peers =
-                Stream.of("voter-1", "follower", "voter-2").map(PeerId::of).toList();
-        AtomicLong now = new AtomicLong();
-        LeaderSearch search = new LeaderSearch(() -> peers, peer -> peer.name().startsWith("voter"), now::get);
-
-        search.onLeaderFailed(peers.get(0));
-        assertThat(Stream.generate(search::next).limit(3)).containsOnly(peers.get(2));
-
-        now.set(LeaderSearch.VOTERS_ONLY.toNanos());
-        assertThat(Stream.generate(search::next).limit(3)).containsExactlyInAnyOrderElementsOf(peers);
     }
 }

@@ -170,6 +170,11 @@ public final class Membership {
         return piggybackBatch.collected();
     }
 
+    /** Returns a probe without news, so nothing is lost if it cannot be sent. No answer is no suspicion. */
+    public MembershipMessage bareProbe() {
+        return new Probe(random.nextLong(), new ProbePayload(host.head(), host.isVoter()), null, List.of());
+    }
+
     /** As {@link #probe}, and the answer confirms this node's view. */
     public List<OutgoingMessage<MembershipMessage>> probeForView(Address address, long nowNanos) {
         if (!hasLeft()) {
