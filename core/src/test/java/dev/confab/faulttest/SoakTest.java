@@ -10,6 +10,7 @@ import dev.confab.faulttest.process.ClusterLayout;
 import dev.confab.faulttest.process.LeakChecker;
 import dev.confab.faulttest.process.ProcessCluster;
 import dev.confab.faulttest.process.Security;
+import dev.confab.upgrade.Release;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code minutes} or {@code rounds}, whichever comes first; the seed of round n is {@code seed + n}. After a violation the
  * rounds go on with a new cluster, so that one hole does not hide the next; else the JVMs are kept. With {@code -Devery=20} a
  * round begins every 20 seconds and strikes once: {@code -Dfaults=all -Devery=20 -Dminutes=30} is the long soak. {@code -Dsecured=true}
- * adds {@link Security}.
+ * adds {@link Security}, {@code -Dvoters=5} more voters, and {@code -Dolder=0.8.0} runs that release on every second node.
  */
 @Tag("soak")
 final class SoakTest {
@@ -42,6 +43,7 @@ final class SoakTest {
     private final long seed = Long.getLong("seed", 1);
     private final int everySeconds = Integer.getInteger("every", 0);
     private final String asked = System.getProperty("faults", "mixed");
+    private final String older = System.getProperty("older", "");
     private final LeakChecker leaks = new LeakChecker();
     private final List<RoundResult> results = new ArrayList<>();
 
@@ -53,7 +55,10 @@ final class SoakTest {
     void shouldKeepEveryPromiseUnderFaults() {
         List<Fault> faults = possible(Faults.named(asked));
         assumeThat(faults).as("faults that this machine can do").isNotEmpty();
-        ClusterLayout layout = ClusterLayout.of(faults);
+        ClusterLayout layout = ClusterLayout.of(faults).withVoters(Integer.getInteger("voters", 0));
+        if (!older.isEmpty()) {
+            layout = layout.mixedWith(Release.released(older).classPath());
+        }
 
         try (Environment environment = Environment.of(home, layout.nodes(), faults)) {
             play(faults, layout, environment);

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param classPath also has the tests of this build and what Confab needs
  */
-record Release(String name, String classPath) {
+public record Release(String name, String classPath) {
 
     /** Whether the releases before the newest are tested too. */
     static final boolean ARE_ALL_TESTED = Boolean.getBoolean("confab.releases.all");
@@ -69,7 +69,7 @@ record Release(String name, String classPath) {
      * The jars of that released version, from the folder in the system property {@code confab.releases}. If they are missing, the test
      * fails; without that property it is skipped.
      */
-    static Release released(String version) {
+    public static Release released(String version) {
         List<String> path = new ArrayList<>(jars(version));
         List<String> thisBuild = ONE_OF_EACH_MODULE.stream().map(Release::place).toList();
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))

@@ -3,17 +3,35 @@ package dev.confab.faulttest.process;
 import dev.confab.faulttest.fault.Fault;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 
 /**
  * How many nodes a cluster has, how many of them vote at first, and for how long a voter may be away before its seat goes to
  * another. Immutable.
+ *
+ * @param classPaths which the nodes get in turn
  */
-public record ClusterLayout(int nodes, int voters, Duration patience) {
+public record ClusterLayout(int nodes, int voters, Duration patience, List<String> classPaths) {
 
     /** So short that a fault outlasts it. */
     private static final Duration SHORT = Duration.ofSeconds(2);
 
     private static final Duration USUAL = Duration.ofMinutes(2);
+
+    public ClusterLayout(int nodes, int voters, Duration patience) {
+        this(nodes, voters, patience, List.of(System.getProperty("java.class.path")));
+    }
+
+    /** The same with at least that many voters. */
+    public ClusterLayout withVoters(int least) {
+        int more = Math.max(0, least - voters);
+        return new ClusterLayout(nodes + more, voters + more, patience, classPaths);
+    }
+
+    /** The same with that class path on every second node. */
+    public ClusterLayout mixedWith(String classPath) {
+        return new ClusterLayout(nodes, voters, patience, List.of(classPaths.get(0), classPath));
+    }
 
     /** Where voters only come and go by the hand of somebody. */
     public static ClusterLayout of(int nodes, int voters) {

@@ -43,6 +43,10 @@ public final class NodeProcess {
 
     /** The start of a command for a small JVM with this one's class path, which logs to standard error. */
     public static List<String> java() {
+        return java(System.getProperty("java.class.path"));
+    }
+
+    static List<String> java(String classPath) {
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx192m",
@@ -52,7 +56,7 @@ public final class NodeProcess {
                 "-Dorg.slf4j.simpleLogger.showDateTime=true",
                 "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
                 "-cp",
-                System.getProperty("java.class.path"));
+                classPath);
     }
 
     /** Starts a JVM by that command; lines that are no answer go to the history. */
