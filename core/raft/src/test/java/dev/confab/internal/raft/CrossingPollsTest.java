@@ -29,10 +29,16 @@ final class CrossingPollsTest {
 
     private final List<CompletableFuture<byte[]>> replies = new CopyOnWriteArrayList<>();
     private GuardedEngine engine;
+    private int otherVoters;
 
     @BeforeEach
     void loseTheLeader(@TempDir Path directory) {
-        engine = GuardedEngine.answeredBy(replies, directory, List.of(EARLIER, GuardedEngine.SELF, LATER));
+        loseTheLeaderAmong(List.of(EARLIER, GuardedEngine.SELF, LATER), directory);
+    }
+
+    private void loseTheLeaderAmong(List<MemberId> voters, Path directory) {
+        otherVoters = voters.size() - 1;
+        engine = GuardedEngine.answeredBy(replies, directory, voters);
         engine.hear(LATER, GuardedEngine.append(LATER, 1, 0, 0, 0, 1, 1));
         engine.nanos.addAndGet(GuardedEngine.ELECTION_TIMEOUT.toNanos());
     }
@@ -114,11 +120,24 @@ final class CrossingPollsTest {
         assertThat(roleAfterWinning(next)).isEqualTo(Role.CANDIDATE);
     }
 
+    @Test
+    void shouldNotSpendItsYieldOnAPollThatEndedInATie(@TempDir Path directory) {
+        engine.close();
+        loseTheLeaderAmong(List.of(GuardedEngine.SELF, LATER), directory);
+        answer(poll(), new PollResponse(RaftResponse.Status.OK, null, term(), false));
+        acceptsPoll(LATER, ENTRIES + 1); // with no poll to give up
+
+        int own = poll();
+        acceptsPoll(LATER, ENTRIES + 1);
+
+        assertThat(roleAfterWinning(own)).isEqualTo(Role.FOLLOWER);
+    }
+
     /** Returns the number of its first request. */
     private int poll() {
         int first = engine.get(replies::size);
         engine.run(() -> ((FollowerRole) engine.context.getRaftRole()).poll());
-        await().until(() -> engine.get(replies::size) == first + 2);
+        await().until(() -> engine.get(replies::size) == first + otherVoters);
         return first;
     }
 
@@ -127,9 +146,12 @@ final class CrossingPollsTest {
     }
 
     private Role roleAfterWinning(int request) {
-        PollResponse accepted = new PollResponse(RaftResponse.Status.OK, null, term(), true);
-        replies.get(request).complete(RaftSerializers.PROTOCOL.encode(accepted));
+        answer(request, new PollResponse(RaftResponse.Status.OK, null, term(), true));
         return engine.get(engine.context::getRole);
+    }
+
+    private void answer(int request, PollResponse response) {
+        replies.get(request).complete(RaftSerializers.PROTOCOL.encode(response));
     }
 
     private long term() {

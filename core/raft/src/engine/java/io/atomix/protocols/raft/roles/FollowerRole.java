@@ -106,10 +106,16 @@ public class FollowerRole extends ActiveRole {
         openPolls.add(number);
         Quorum quorum = new Quorum(raft.getCluster().getQuorum(), isInFavour -> polled(number, isInFavour));
         PollRequest request = pollRequest();
-        others.forEach(voter -> raft.getProtocol()
-                .poll(voter.memberId(), request)
-                .whenCompleteAsync(
-                        (response, failure) -> answered(voter, response, failure, quorum), raft.getThreadContext()));
+        CompletableFuture<?>[] answers = others.stream()
+                .map(voter -> raft.getProtocol()
+                        .poll(voter.memberId(), request)
+                        .whenCompleteAsync(
+                                (response, failure) -> answered(voter, response, failure, quorum),
+                                raft.getThreadContext()))
+                .toArray(CompletableFuture<?>[]::new);
+        // An even number of voters can tie, and the quorum reports no tie.
+        var unused = CompletableFuture.allOf(answers)
+                .whenCompleteAsync((all, failure) -> openPolls.remove(number), raft.getThreadContext());
     }
 
     /** Stands for election in the next term. */
