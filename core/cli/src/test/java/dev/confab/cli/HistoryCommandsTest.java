@@ -152,6 +152,26 @@ final class HistoryCommandsTest {
     }
 
     @Test
+    void shouldCompareTheOthersIfABusyNamespaceHasLostThatMoment() throws IOException {
+        start(HistoryOptions.DEFAULT.commits(8));
+        long moment = put("prod/quiet", 0);
+        for (int i = 0; i < 10; i++) {
+            put("prod/busy", i);
+        }
+        put("prod/quiet", 1);
+        await().atMost(ShopCluster.PATIENCE)
+                .until(() -> node.map("prod/busy").history(HistoryRange.last(1)).oldestReadable() > moment);
+
+        Ended diff = run("diff prod --below " + moment);
+
+        assertThat(diff.out()).startsWith("--- prod/quiet").endsWith("-size=0\n+size=1\n");
+        assertThat(diff.err()).contains("leaves out prod/busy: the history begins at revision");
+        assertThat(run("diff prod --json --below " + moment).out())
+                .contains("\"warnings\":[\"this leaves out prod/busy");
+        assertThat(run("diff prod/busy --below " + moment).exitCode()).isOne();
+    }
+
+    @Test
     void shouldShowAllKeysSinceAMomentAndCountWhatNamesNoNamespace() throws IOException {
         start(HistoryOptions.DEFAULT);
         Path file = Files.write(

@@ -3,6 +3,7 @@ package dev.confab.cli.read;
 import dev.confab.cli.ClusterCommand;
 import dev.confab.cli.Diff;
 import dev.confab.cli.DiffContext;
+import dev.confab.cli.Failure;
 import dev.confab.cli.PastMoment;
 import dev.confab.cli.Report;
 import dev.confab.cli.Subtree;
@@ -10,10 +11,12 @@ import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.rollout.RolloutNotices;
 import dev.confab.cli.sealing.KeyFiles;
+import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.Members;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -79,17 +82,27 @@ public final class DiffCommand extends ClusterCommand {
     private Report ofSubtree(ClusterClient cluster) {
         Subtree tree = Subtree.parse(namespace);
         List<Sides> all = other == null ? atTwoMoments(cluster, tree) : inPairs(cluster, tree, Subtree.parse(other));
-        List<DifferenceView> differences = all.stream()
-                .map(sides -> compare(cluster, sides))
-                .filter(each -> !each.isEmpty())
-                .toList();
+        List<DifferenceView> differences = new ArrayList<>();
+        List<String> omissions = new ArrayList<>();
+        for (Sides sides : all) {
+            try {
+                differences.add(compare(cluster, sides));
+            } catch (Problem e) { // a busy namespace has a shorter history than the others
+                omissions.add("this leaves out " + sides.namespace() + ": " + Failure.message(e));
+                if (e.type() != Problem.Type.HISTORY_GONE || omissions.size() == all.size()) {
+                    throw e;
+                }
+            }
+        }
+        differences.removeIf(DifferenceView::isEmpty);
         List<Members> json = differences.stream()
                 .map(each -> Json.object("namespace", each.namespace()).withAll(json(each)))
                 .toList();
         List<String> compared =
                 all.stream().flatMap(sides -> sides.namespaces().stream()).toList();
         return Report.done(Diff.text(differences, DiffContext.of(program())), Json.object("differences", json))
-                .with(RolloutNotices.of(cluster, compared));
+                .with(RolloutNotices.of(cluster, compared))
+                .withWarnings(omissions);
     }
 
     /** The moments are the same for all, so a label is that of the root. */
