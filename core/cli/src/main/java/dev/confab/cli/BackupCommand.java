@@ -14,6 +14,7 @@ import dev.confab.internal.text.Escapes;
 import dev.confab.runtime.NewestCopy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -84,12 +85,11 @@ final class BackupCommand extends MemberCommand {
         try (backup) {
             BackupFile.write(file, backup);
             long revision = backup.state().revision();
+            List<String> scope = BackupScope.describe(backup);
             return Report.done(
                             "revision " + revision + " is in " + file + "\n",
                             Json.object("file", file.toString(), "revision", revision))
-                    .with(
-                            Escapes.lines(BackupScope.describe(backup).stream()),
-                            Json.object("oldestRevision", backup.oldest()))
+                    .with(Escapes.lines(scope.stream()), Json.object("oldestRevision", backup.oldest(), "scope", scope))
                     .withWarnings(backup.omissions());
         }
     }

@@ -132,6 +132,7 @@ final class WholeBackupTest {
 
             assertThat(log.lines()).anyMatch(line -> line.contains("at least history.age=36"));
             assertThat(run("backup", file()).err()).contains("the cluster has dropped older commits");
+            assertThat(run("backup", file(), "--json").out()).contains("the cluster has dropped older commits");
         }
     }
 
