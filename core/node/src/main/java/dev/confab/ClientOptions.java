@@ -3,6 +3,7 @@ package dev.confab;
 import dev.confab.access.Credential;
 import dev.confab.internal.client.ClientChecks;
 import dev.confab.internal.client.ClientSettings;
+import dev.confab.internal.client.ClientSettings.Reports;
 import dev.confab.internal.layers.LayerList;
 import java.net.URI;
 import java.nio.file.Path;
@@ -20,12 +21,15 @@ public final class ClientOptions {
     private final List<String> layers;
     private final @Nullable Credential credential;
     private final @Nullable Path authority;
+    private final Reports reports;
 
-    private ClientOptions(URI url, List<String> layers, @Nullable Credential credential, @Nullable Path authority) {
+    private ClientOptions(
+            URI url, List<String> layers, @Nullable Credential credential, @Nullable Path authority, Reports reports) {
         this.url = url;
         this.layers = layers;
         this.credential = credential;
         this.authority = authority;
+        this.reports = reports;
     }
 
     /**
@@ -38,7 +42,7 @@ public final class ClientOptions {
      */
     public static ClientOptions of(String url, String namespace) {
         List<String> layers = LayerList.require("the namespace", namespace, LayerList.usual(namespace));
-        return new ClientOptions(ClientChecks.url(url), layers, null, null);
+        return new ClientOptions(ClientChecks.url(url), layers, null, null, Reports.SENT);
     }
 
     /** The whole list of the layers to hold, highest first, as for {@link LayeredMap#withLayers(List)}. */
@@ -49,7 +53,11 @@ public final class ClientOptions {
     /** As {@link #layers(String...)}. */
     public ClientOptions layers(List<String> namespaces) {
         return new ClientOptions(
-                url, LayerList.require("the list of layers", layers.get(0), namespaces), credential, authority);
+                url,
+                LayerList.require("the list of layers", layers.get(0), namespaces),
+                credential,
+                authority,
+                reports);
     }
 
     /** Reads the token from that file for each request, so that it can be replaced: a token of the HTTP API, or a JSON Web Token. */
@@ -59,19 +67,27 @@ public final class ClientOptions {
 
     /** Asks that credential for the token of each request, on a thread of the client. */
     public ClientOptions token(Credential value) {
-        return new ClientOptions(url, layers, Objects.requireNonNull(value, "value"), authority);
+        return new ClientOptions(url, layers, Objects.requireNonNull(value, "value"), authority, reports);
     }
 
     /** Trusts only the certificates in that PEM file for the URL. Default: those that the JVM trusts. */
     public ClientOptions authority(Path file) {
-        return new ClientOptions(url, layers, credential, Objects.requireNonNull(file, "file"));
+        return new ClientOptions(url, layers, credential, Objects.requireNonNull(file, "file"), reports);
+    }
+
+    /**
+     * Whether the client reports what it applies, rejects and reads. Default: true. Turn it off on a laptop, so that it cannot fail a
+     * {@code --wait} or pause a rollout; no tool names the client then.
+     */
+    public ClientOptions reports(boolean value) {
+        return new ClientOptions(url, layers, credential, authority, value ? Reports.SENT : Reports.NONE);
     }
 
     ClientSettings settings() {
         if (credential == null) {
             throw ClientChecks.noToken();
         }
-        return new ClientSettings(url, credential, layers, authority);
+        return new ClientSettings(url, credential, layers, authority, reports);
     }
 
     @Override

@@ -42,6 +42,7 @@ public final class Client extends Instance {
     private final Fetcher fetcher;
     private final Poller poller;
     private final Reporter reporter;
+    private final ClientSettings.Reports reports;
     private final ClientStart start;
     private final ClientHealth health;
     private final ContactProblem contact;
@@ -55,6 +56,7 @@ public final class Client extends Instance {
     private Client(NodeOptions options, ClientSettings settings, NodeThreads threads, Optional<ExcerptFile> file) {
         super(options, threads, LocalState.over(file.map(ExcerptFile::load).orElse(State.EMPTY), options, threads));
         this.layers = settings.layers();
+        this.reports = settings.reports();
         this.upstream = new Upstream(settings);
         this.file = file;
         this.readiness = new Readiness(name().name(), new PeerRejections(System::nanoTime));
@@ -107,7 +109,9 @@ public final class Client extends Instance {
         if (!isClosed.get()) {
             threads.loop().execute(start::afterPoll);
             contact.log();
-            reporter.afterPoll(poller.last());
+            if (reports == ClientSettings.Reports.SENT) {
+                reporter.afterPoll(poller.last());
+            }
         }
     }
 

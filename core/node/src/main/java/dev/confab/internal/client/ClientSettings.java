@@ -17,9 +17,20 @@ public record ClientSettings(
         URI url,
         Credential credential,
         List<String> layers,
-        @Nullable Path authority) {
+        @Nullable Path authority,
+        ClientSettings.Reports reports) {
+
+    /** Whether the client tells the nodes about itself. */
+    public enum Reports {
+        SENT,
+        NONE
+    }
 
     public ClientSettings {
         layers = List.copyOf(layers);
+    }
+
+    public ClientSettings(URI url, Credential credential, List<String> layers, @Nullable Path authority) {
+        this(url, credential, layers, authority, Reports.SENT);
     }
 }

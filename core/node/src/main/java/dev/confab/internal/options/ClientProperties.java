@@ -21,6 +21,7 @@ public final class ClientProperties {
     public static final String URL = "client.url";
     static final String TOKEN_FILE = "client.token-file";
     static final String AUTHORITY = "client.authority";
+    static final String REPORTS = "client.reports";
 
     /** The rows of the table that a client shares with a node. */
     private static final Set<String> SHARED = Set.of(
@@ -65,8 +66,10 @@ public final class ClientProperties {
     public static ClientOptions of(OptionSource source, String urlOption, LayerOptions layers) {
         URI url =
                 ApiUrl.parse(source.spelling(urlOption), source.text(urlOption).orElse(""));
-        ClientOptions usual =
-                source.made("namespace", () -> ClientOptions.of(url.toString(), String.join("/", layers.path())));
+        ClientOptions usual = source.made(
+                        "namespace", () -> ClientOptions.of(url.toString(), String.join("/", layers.path())))
+                .reports(source.made(REPORTS, () -> source.find(REPORTS, Boolean.class))
+                        .orElse(true));
         return layers.layers().isEmpty() ? usual : usual.layers(layers.layers());
     }
 

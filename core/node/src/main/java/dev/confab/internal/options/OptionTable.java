@@ -37,6 +37,10 @@ public final class OptionTable {
                     .forApplications()
                     .is(
                             "PEM file with the certificate authorities to trust for the client's URL, instead of the JVM's."),
+            Option.of(ClientProperties.REPORTS + "=true", Boolean.class)
+                    .forApplications()
+                    .is(
+                            "Whether the client reports what it applies, rejects and reads. Turn it off on a laptop, so that it cannot fail a --wait or pause a rollout."),
             Option.of("cluster=confab", String.class, ConfabOptions.Builder::cluster)
                     .is("Name of the cluster. Nodes of clusters with other names are turned away."),
             Option.of("node", String.class, ConfabOptions.Builder::node)
