@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.fixtures.FreePorts;
 import dev.confab.gossip.transport.Tls;
+import dev.confab.http.HttpApi;
 import dev.confab.metrics.ConfabMeterBinder;
 import dev.confab.testing.TestCluster;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,8 +18,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +70,30 @@ final class NetworkProblemsTest {
     }
 
     @Test
+    void shouldReportTheCertificateOfTheApiLikeThatOfANode() throws Exception {
+        exportForApi(selfSigned("ending", "-95d"));
+        HttpApi api = HttpApi.on(FreePorts.address())
+                .tls(home.resolve("api.pem"), home.resolve("api.key"))
+                .clientsFile(Files.createFile(home.resolve("clients")));
+        try (Confab node = Confab.start(ConfabOptions.builder().httpApi(api).build())) {
+            node.awaitReady(TestCluster.PATIENCE);
+
+            assertThat(problem(node)).contains("the HTTP API's certificate CN=ending expires at", "api.pem");
+            assertThat(node.metrics().prometheusText())
+                    .contains("confab_certificate_expiring 1\n")
+                    .containsPattern("kind=\"api\"} 4[23]\\d{4}\n");
+
+            Files.writeString(home.resolve("api.key"), "damaged");
+            await().atMost(TestCluster.PATIENCE).until(() -> problem(node).contains("stays in use"));
+            assertThat(node.metrics().prometheusText()).contains("confab_certificate_renewal_failing 1\n");
+
+            exportForApi(selfSigned("renewed", "-1d"));
+            await().atMost(TestCluster.PATIENCE).until(() -> problem(node).isEmpty());
+            assertThat(node.metrics().prometheusText()).contains("confab_certificate_expiring 0\n");
+        }
+    }
+
+    @Test
     void shouldSayOnBothEndsThatANodeCannotBeConnectedTo() {
         try (Confab seed = Confab.start(ConfabOptions.builder().node("seed").build());
                 Confab hidden = Confab.start(ConfabOptions.builder()
@@ -106,5 +133,17 @@ final class NetworkProblemsTest {
                 .start();
         assertThat(keytool.waitFor()).isZero();
         return store;
+    }
+
+    private void exportForApi(Path file) throws Exception {
+        KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD);
+        writePem("api.pem", "CERTIFICATE", store.getCertificate("mykey").getEncoded());
+        writePem("api.key", "PRIVATE KEY", store.getKey("mykey", PASSWORD).getEncoded());
+    }
+
+    private void writePem(String name, String label, byte[] der) throws IOException {
+        String body = Base64.getMimeEncoder().encodeToString(der);
+        Files.writeString(
+                home.resolve(name), "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n");
     }
 }

@@ -34,7 +34,7 @@ public final class HttpApi {
 
     /** Returns an API that listens on that {@code host:port}. Beyond loopback it needs {@link #tls} or {@link #insecure}. */
     public static HttpApi on(String address) {
-        return new HttpApi(new ApiOptions(Address.parse(address), null, false, List.of(), null));
+        return new HttpApi(new ApiOptions(Address.parse(address), null, false, List.of(), null, null));
     }
 
     /**
@@ -46,13 +46,19 @@ public final class HttpApi {
     public HttpApi tls(Path certificate, Path key) {
         ApiOptions.TlsFiles files = new ApiOptions.TlsFiles(
                 Objects.requireNonNull(certificate, "certificate"), Objects.requireNonNull(key, "key"));
-        return new HttpApi(
-                new ApiOptions(options.address(), files, options.isInsecure(), options.tokens(), options.console()));
+        return new HttpApi(new ApiOptions(
+                options.address(),
+                files,
+                options.isInsecure(),
+                options.tokens(),
+                options.clientsFile(),
+                options.console()));
     }
 
     /** Returns this, allowed to listen beyond loopback without TLS, as behind a proxy that has it. Tokens and values then travel in the clear. */
     public HttpApi insecure() {
-        return new HttpApi(new ApiOptions(options.address(), options.tls(), true, options.tokens(), options.console()));
+        return new HttpApi(new ApiOptions(
+                options.address(), options.tls(), true, options.tokens(), options.clientsFile(), options.console()));
     }
 
     /**
@@ -82,6 +88,20 @@ public final class HttpApi {
         return with(TokenFile.ofLayers(name, file, namespace, List.of(addedLayers)));
     }
 
+    /**
+     * Returns this, also accepting the {@linkplain #layersToken tokens of the applications} that the file lists. The node rereads it each
+     * second, so adding a line admits an application, and removing it revokes its tokens. A wrong line is skipped, and noted in the log
+     * and in {@code confab status}.
+     *
+     * @param file has {@code NAME=FILE,LAYERS,NAMESPACE} on each line, perhaps followed by added layers. A relative {@code FILE} is
+     *     resolved against this file's directory
+     */
+    public HttpApi clientsFile(Path file) {
+        Objects.requireNonNull(file, "file");
+        return new HttpApi(new ApiOptions(
+                options.address(), options.tls(), options.isInsecure(), options.tokens(), file, options.console()));
+    }
+
     private HttpApi with(TokenFile token) {
         if (options.tokens().stream()
                 .anyMatch(other ->
@@ -91,8 +111,13 @@ public final class HttpApi {
         }
         List<TokenFile> tokens =
                 Stream.concat(options.tokens().stream(), Stream.of(token)).toList();
-        return new HttpApi(
-                new ApiOptions(options.address(), options.tls(), options.isInsecure(), tokens, options.console()));
+        return new HttpApi(new ApiOptions(
+                options.address(),
+                options.tls(),
+                options.isInsecure(),
+                tokens,
+                options.clientsFile(),
+                options.console()));
     }
 
     /** Returns a copy that also serves the console at {@code /console/}. People log in by pasting a token. */
@@ -178,8 +203,13 @@ public final class HttpApi {
     }
 
     private HttpApi with(ApiOptions.Console console) {
-        return new HttpApi(
-                new ApiOptions(options.address(), options.tls(), options.isInsecure(), options.tokens(), console));
+        return new HttpApi(new ApiOptions(
+                options.address(),
+                options.tls(),
+                options.isInsecure(),
+                options.tokens(),
+                options.clientsFile(),
+                console));
     }
 
     @Override

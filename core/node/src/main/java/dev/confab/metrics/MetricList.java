@@ -4,6 +4,7 @@ import dev.confab.gossip.membership.MemberState;
 import dev.confab.internal.concurrent.CallTotals;
 import dev.confab.internal.gossip.transport.Rejections;
 import dev.confab.internal.gossip.transport.tls.Expiry;
+import dev.confab.internal.health.ClientPolls;
 import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.voters.Location;
@@ -40,6 +41,7 @@ final class MetricList {
             list.addProblems(values);
             list.addBackups(node, values);
             list.addCertificates(values);
+            list.addClients(node.nodeHealth().api().polls());
         });
         return List.copyOf(list.metrics);
     }
@@ -197,18 +199,30 @@ final class MetricList {
         metrics.add(new Metric(
                 "confab_certificate_expiry_seconds",
                 Metric.Type.GAUGE,
-                "Time until this node's certificate, or the first of its authorities, expires; +Inf without TLS.",
+                "Time until this node's certificate, the first of its authorities, or the HTTP API's certificate expires; +Inf without TLS.",
                 List.of(
                         new Sample(Map.of("kind", "node"), () -> values.secondsUntil(Expiry::ofCertificate)),
-                        new Sample(Map.of("kind", "authority"), () -> values.secondsUntil(Expiry::ofAuthorities)))));
+                        new Sample(Map.of("kind", "authority"), () -> values.secondsUntil(Expiry::ofAuthorities)),
+                        new Sample(Map.of("kind", "api"), values::secondsUntilApiExpiry))));
         gauge(
                 "confab_certificate_expiring",
-                "Whether the certificate or an authority has under 14 days and under a tenth of its lifetime left.",
+                "Whether the node's or the API's certificate, or an authority, has under 14 days and under a tenth of its lifetime left.",
                 () -> number(values.isCertificateExpiring()));
         gauge(
                 "confab_certificate_renewal_failing",
-                "Whether the TLS files have changed and cannot be used.",
+                "Whether the node's or the API's TLS files have changed and cannot be used.",
                 () -> number(values.isRenewalFailing()));
+    }
+
+    private void addClients(ClientPolls polls) {
+        gauge("confab_clients", "Clients that are waiting for a change at this node.", polls::open);
+        addEach(
+                "confab_client_refusals_total",
+                Metric.Type.COUNTER,
+                "Polls of clients that this node refused with 401 or 403.",
+                "reason",
+                ClientPolls.Refusal.values(),
+                polls::refused);
     }
 
     private static double number(boolean fact) {

@@ -8,6 +8,7 @@ import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.transport.Rejections;
 import dev.confab.internal.gossip.transport.tls.Expiry;
 import dev.confab.internal.gossip.transport.tls.NodeCertificates;
+import dev.confab.internal.gossip.transport.tls.ServerCertificate;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reads the present values of the metrics that only a node has. It may be closed. Thread-safe. */
 record NodeValues(Node node) {
@@ -91,22 +93,33 @@ record NodeValues(Node node) {
         return node.rejections().getOrDefault(reason.label(), 0L);
     }
 
-    /** Negative after the end. In whole seconds, for the nanoseconds until the year 9999 do not fit a long. */
     double secondsUntil(Function<Expiry, Instant> end) {
-        return expiry().map(end)
-                .map(time -> (double) Duration.between(Instant.now(), time).toSeconds())
+        return secondsLeft(expiry().map(end));
+    }
+
+    double secondsUntilApiExpiry() {
+        return secondsLeft(
+                apiCertificate().map(certificate -> certificate.expiry().ofCertificate()));
+    }
+
+    /** Negative after the end. In whole seconds, for the nanoseconds until the year 9999 do not fit a long. */
+    private static double secondsLeft(Optional<Instant> end) {
+        return end.map(time -> (double) Duration.between(Instant.now(), time).toSeconds())
                 .orElse(Double.POSITIVE_INFINITY);
     }
 
     boolean isCertificateExpiring() {
-        return expiry().filter(expiry -> expiry.isNear(Instant.now())).isPresent();
+        return Stream.concat(expiry().stream(), apiCertificate().map(ServerCertificate::expiry).stream())
+                .anyMatch(expiry -> expiry.isNear(Instant.now()));
     }
 
     boolean isRenewalFailing() {
-        return node.nodeHealth()
-                .certificates()
-                .filter(NodeCertificates::isRenewalFailing)
-                .isPresent();
+        return node.nodeHealth().certificates().stream().anyMatch(NodeCertificates::isRenewalFailing)
+                || apiCertificate().stream().anyMatch(ServerCertificate::isRenewalFailing);
+    }
+
+    private Optional<ServerCertificate> apiCertificate() {
+        return node.nodeHealth().api().certificate();
     }
 
     private Optional<Expiry> expiry() {

@@ -67,6 +67,7 @@ public final class NodeCommand extends ProgramCommand {
                     API + "proposals",
                     OptionSpec.builder("--proposals").type(String.class).paramLabel("ROOT"),
                     "With --console: turn on proposals, and store them below that namespace.")
+            .text(API + "clients-file", "FILE", "A file of such LAYERS lines, which is reread each second.")
             .text(API + "certificate", "PEM", "The API's own certificate.")
             .text(API + "key", "PEM", "Its private key.")
             .toggle(API + "insecure", "Serve it beyond loopback without TLS, as behind a proxy.");

@@ -20,7 +20,11 @@ record TrialToken(TemporaryDirectory directory, String fragment) implements Auto
     static @Nullable TrialToken ifNeeded(ConnectionSettings settings, Consumer<String> warnings) {
         String address = settings.require(ApiProperties.PREFIX + "listen");
         if (!ListenAddress.isLoopback(address)
-                || !settings.firstGiven(ApiProperties.PREFIX + "tokens", "tokens.issuer", "tokens[0].issuer")
+                || !settings.firstGiven(
+                                ApiProperties.PREFIX + "tokens",
+                                ApiProperties.PREFIX + "clients-file",
+                                "tokens.issuer",
+                                "tokens[0].issuer")
                         .isEmpty()) {
             return null;
         }

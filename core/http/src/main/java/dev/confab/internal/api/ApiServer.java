@@ -44,7 +44,7 @@ public final class ApiServer implements AutoCloseable {
         ApiOptions.TlsFiles tls = options.tls();
         ServerCertificate read = tls == null ? null : new ServerCertificate(tls.certificate(), tls.key());
         this.options = options;
-        this.tokens = new FileTokens(options.tokens());
+        this.tokens = new FileTokens(options.tokens(), options.clientsFile());
         this.certificate = read;
         this.listener = HttpListener.bind(NAME, options.address(), LIMITS, read == null ? null : read::engine);
     }
@@ -67,6 +67,7 @@ public final class ApiServer implements AutoCloseable {
 
     /** Answers requests from now on. */
     public void serve(Confab confab, Node node) {
+        node.nodeHealth().api().watch(certificate, tokens::faults);
         Operations served = new Operations(confab, node, Waits.WAITS_MAX, AnswerBudget.ofHeap());
         operations = served;
         HttpHandler api = new Authenticator(confab, node, tokens, served);

@@ -3,6 +3,7 @@ package dev.confab.internal.api;
 import dev.confab.Confab;
 import dev.confab.access.InvalidTokenException;
 import dev.confab.internal.frontend.TokenFile;
+import dev.confab.internal.health.ClientPolls;
 import dev.confab.internal.http.HttpHandler;
 import dev.confab.internal.http.Request;
 import dev.confab.internal.http.Response;
@@ -16,9 +17,30 @@ import java.util.regex.Pattern;
 /** Finds out from its bearer token who sent a request, and passes it on to the {@link Operations}. Thread-safe. */
 record Authenticator(Confab confab, Node node, FileTokens tokens, Operations operations) implements HttpHandler {
     private static final Pattern BEARER = Pattern.compile("(?i)Bearer +(\\S+)");
+    private static final String POLL_PATH = "/v1/excerpts/";
 
     @Override
     public CompletableFuture<Response> answer(Request request) {
+        if (!request.path().startsWith(POLL_PATH)) {
+            return authenticateAndAnswer(request);
+        }
+        CompletableFuture<Response> answer = authenticateAndAnswer(request);
+        ClientPolls polls = node.nodeHealth().api().polls();
+        polls.onStarted();
+        return answer.whenComplete((response, failure) -> polls.onEnded()).thenApply(response -> {
+            ClientPolls.Refusal.ofStatus(response.status())
+                    .ifPresent(why -> polls.onRefused(why, polledNamespace(request)));
+            return response;
+        });
+    }
+
+    /** Anybody can send any path, so only a name that the store has gets into the status and the log. */
+    private String polledNamespace(Request request) {
+        String name = request.path().substring(POLL_PATH.length());
+        return node.replica().state().hasHadKeys(name) ? name : "a namespace without keys";
+    }
+
+    private CompletableFuture<Response> authenticateAndAnswer(Request request) {
         return caller(request)
                 .thenCompose(caller -> operations.answer(request, caller))
                 .exceptionally(Authenticator::failed);
@@ -47,8 +69,8 @@ record Authenticator(Confab confab, Node node, FileTokens tokens, Operations ope
         String hash = FileTokens.hash(token);
         List<TokenFile> rights = tokens.rightsOf(hash);
         if (!rights.isEmpty()) {
-            return CompletableFuture.completedFuture(new FileTokenCaller(
-                    confab, node, rights, () -> tokens.rightsOf(hash).equals(rights)));
+            return CompletableFuture.completedFuture(
+                    new FileTokenCaller(confab, node, rights, () -> tokens.rightsOf(hash)));
         }
         if (!node.permissions().verifier().hasIssuers()
                 || token.chars().filter(c -> c == '.').count() != 2) {

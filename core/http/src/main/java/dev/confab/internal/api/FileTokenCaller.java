@@ -12,15 +12,16 @@ import dev.confab.internal.node.Node;
 import dev.confab.internal.state.State;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * Who has a token from a file. The voters see only the node's certificate, so the token's rights are checked here alone.
  *
- * @param rights at least one, all of one name
+ * @param atArrival the rights when the request came: at least one, all of one name
+ * @param inFiles the rights that the files give the token now
  */
-record FileTokenCaller(Confab confab, Node node, List<TokenFile> rights, BooleanSupplier isInFile)
+record FileTokenCaller(Confab confab, Node node, List<TokenFile> atArrival, Supplier<List<TokenFile>> inFiles)
         implements ApiCaller {
     @Override
     public List<String> principals() {
@@ -29,6 +30,7 @@ record FileTokenCaller(Confab confab, Node node, List<TokenFile> rights, Boolean
 
     @Override
     public Optional<Problem> denial(State state, Right right, String namespace) {
+        List<TokenFile> rights = rights();
         if (rights.stream().noneMatch(token -> token.allows(right, namespace))) {
             String has = rights.stream()
                     .map(token -> token.right()
@@ -37,7 +39,7 @@ record FileTokenCaller(Confab confab, Node node, List<TokenFile> rights, Boolean
                     .collect(Collectors.joining(" and "));
             String detail = "the token " + name() + " needs " + right + " on "
                     + (namespace.equals(Grant.EVERYTHING) ? "everything" : namespace) + ", but has " + has
-                    + "; its rights are options of the node that serves the API";
+                    + "; its rights are in the options or the clients file of the node that serves the API";
             return Optional.of(Problem.denied(principals().get(0), namespace, right, detail));
         }
         return ApiCaller.isEnforced(state)
@@ -47,7 +49,7 @@ record FileTokenCaller(Confab confab, Node node, List<TokenFile> rights, Boolean
 
     @Override
     public List<Grant> grants(State state) {
-        return rights.stream()
+        return rights().stream()
                 .filter(token -> token.reach() == Reach.BELOW)
                 .flatMap(token -> token.namespaces().stream()
                         .map(prefix -> new Grant(principals().get(0), prefix, token.right())))
@@ -56,7 +58,7 @@ record FileTokenCaller(Confab confab, Node node, List<TokenFile> rights, Boolean
 
     @Override
     public List<ExactRead> exactReads(State state) {
-        return rights.stream()
+        return rights().stream()
                 .filter(token -> token.reach() == Reach.EXACT)
                 .flatMap(token -> token.namespaces().stream())
                 .distinct()
@@ -77,12 +79,22 @@ record FileTokenCaller(Confab confab, Node node, List<TokenFile> rights, Boolean
 
     @Override
     public void requireValid(State state) {
-        if (!isInFile.getAsBoolean()) {
+        if (!isOwn(inFiles.get())) {
             throw new InvalidTokenException("the token is no longer in its file");
         }
     }
 
+    /** A waiting request goes on when its line gets other layers. {@link #requireValid} ends that of a revoked token. */
+    private List<TokenFile> rights() {
+        List<TokenFile> present = inFiles.get();
+        return isOwn(present) ? present : atArrival;
+    }
+
+    private boolean isOwn(List<TokenFile> rights) {
+        return !rights.isEmpty() && rights.get(0).name().equals(name());
+    }
+
     private String name() {
-        return rights.get(0).name();
+        return atArrival.get(0).name();
     }
 }

@@ -10,7 +10,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.api.message.NodeMessages.StatusView;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.node.Diagnosis;
-import dev.confab.internal.node.MissingLinks;
+import dev.confab.internal.node.NodeNotes;
 import dev.confab.internal.state.BrokenLists;
 import dev.confab.internal.text.NameList;
 import dev.confab.internal.usage.ClientSurvey;
@@ -65,7 +65,7 @@ final class StatusOperation {
         NodeViews views = new NodeViews(status, cluster, restarts);
         List<String> vanished = confab.vanishedNodes();
         List<String> notes = notes(call, vanished);
-        MissingLinks.of(cluster).note().ifPresent(notes::add);
+        notes.addAll(NodeNotes.of(cluster));
         if (!call.node().cluster().hasSecret()) {
             long living = nodes.stream().filter(node -> !node.state().isGone()).count();
             SecretNote.of(living, isCommand(self(call, status))).ifPresent(notes::add);

@@ -72,6 +72,8 @@ final class ApiOptionsTest {
                 "c",
                 "http-api.key",
                 "k",
+                "http-api.clients-file",
+                "clients",
                 "http-api.tokens",
                 "ci=token, write, prod/a, prod/b,ci=token,READ,*"));
 
@@ -83,6 +85,7 @@ final class ApiOptionsTest {
                         List.of(
                                 new TokenFile("ci", FILE, Right.WRITE, List.of("prod/a", "prod/b")),
                                 new TokenFile("ci", FILE, Right.READ, List.of("*"))),
+                        Path.of("clients"),
                         null));
 
         properties.put("http-api.tokens", ADMIN);
@@ -153,7 +156,7 @@ final class ApiOptionsTest {
     }
 
     private List<String> read(byte[] content) throws IOException {
-        return new TokenFile("ci", Files.write(home.resolve(FILE), content), Right.READ, List.of("*")).read();
+        return new TokenFile("ci", Files.write(home.resolve(FILE), content), Right.READ, List.of("*")).read("the file");
     }
 
     private static ApiOptions options(Map<String, String> properties) {

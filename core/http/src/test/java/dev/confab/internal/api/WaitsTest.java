@@ -47,7 +47,7 @@ final class WaitsTest extends SharedCluster {
     void serve(@TempDir Path home) throws IOException {
         Node node = NodeAccess.CONFAB.get().node(served.node);
         tokenFile = Files.writeString(home.resolve("token"), ADMIN);
-        tokens = new FileTokens(List.of(new TokenFile("admin", tokenFile, Right.WRITE, List.of("*"))));
+        tokens = new FileTokens(List.of(new TokenFile("admin", tokenFile, Right.WRITE, List.of("*"))), null);
         operations = new Operations(served.node, node, 1, AnswerBudget.ofHeap());
         listener = HttpListener.bind(
                 "test",

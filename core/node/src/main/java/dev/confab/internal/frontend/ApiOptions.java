@@ -18,6 +18,7 @@ public record ApiOptions(
         ApiOptions.@Nullable TlsFiles tls,
         boolean isInsecure,
         List<TokenFile> tokens,
+        @Nullable Path clientsFile,
         ApiOptions.@Nullable Console console) {
     public static final ApiAccess<Function<HttpApi, ApiOptions>> OF = ApiAccess.to(HttpApi.class);
 
@@ -35,7 +36,7 @@ public record ApiOptions(
 
     /** Throws an {@link IllegalArgumentException} if nobody could get in, or tokens would cross a network in the clear. May look up a host. */
     public void check(boolean hasIssuers) {
-        if (tokens.isEmpty() && !hasIssuers) {
+        if (tokens.isEmpty() && clientsFile == null && !hasIssuers) {
             throw OptionMessage.illegalArgument(
                     Name.API,
                     " would let nobody in, since there is no default token; give it ",

@@ -73,9 +73,14 @@ public record TokenFile(String name, Path file, Right right, List<String> namesp
                         : namespaces.stream().anyMatch(prefix -> Grants.covers(prefix, namespace)));
     }
 
-    /** Returns the tokens that the file has now, or throws an {@link IllegalStateException} that quotes none. Blocks on the disk. */
-    public List<String> read() {
-        List<String> lines = text().lines()
+    /**
+     * Returns the tokens that the file has now, or throws an {@link IllegalStateException} that quotes none. Blocks on the disk.
+     *
+     * @param description what the error calls the file
+     */
+    public List<String> read(String description) {
+        List<String> lines = text(description)
+                .lines()
                 .map(line -> line.replaceFirst("(^|\\s)#.*", "").strip())
                 .toList();
         OptionalInt bad = IntStream.range(0, lines.size())
@@ -84,7 +89,7 @@ public record TokenFile(String name, Path file, Right right, List<String> namesp
                 .findFirst();
         List<String> tokens = lines.stream().filter(line -> !line.isEmpty()).toList();
         if (tokens.isEmpty() || bad.isPresent()) {
-            throw new IllegalStateException("the token file " + file + " must have a token of at least " + CHARS_MIN
+            throw new IllegalStateException(description + " must have a token of at least " + CHARS_MIN
                     + " letters and digits on each line, but "
                     + (bad.isPresent() ? "line " + (bad.getAsInt() + 1) + " has something else" : "is empty")
                     + "; make one with: openssl rand -hex 32");
@@ -93,17 +98,17 @@ public record TokenFile(String name, Path file, Right right, List<String> namesp
     }
 
     /** Tokens are ASCII, so UTF-16, which PowerShell writes, differs only by its mark and by zero bytes. */
-    private String text() {
+    private String text(String description) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) {
                 throw new IllegalStateException(
-                        "the token file " + file + " must have at most " + BYTES_MAX + " bytes, but has more");
+                        description + " must have at most " + BYTES_MAX + " bytes, but has more");
             }
             return new String(bytes, ISO_8859_1).replaceAll("\\A(\\xef\\xbb\\xbf|\\xff\\xfe|\\xfe\\xff)|\\x00", "");
         } catch (IOException e) {
             throw new IllegalStateException(
-                    "the token file " + file + " must be readable, but is not ("
+                    description + " must be readable, but is not ("
                             + e.getClass().getSimpleName() + ")",
                     e);
         }

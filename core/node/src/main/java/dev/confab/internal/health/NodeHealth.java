@@ -33,6 +33,7 @@ public final class NodeHealth extends Health {
     private final StaleViewProblem staleView;
     private final ClusterProblem clusterProblem;
     private final LeaderReachability leader;
+    private final ApiHealth api;
 
     public NodeHealth(
             NodeContext context,
@@ -53,6 +54,7 @@ public final class NodeHealth extends Health {
         this.others = new OtherMembers(options.node());
         this.contacts = contacts;
         this.leader = leader;
+        this.api = new ApiHealth(new ClientPolls(options.node().name(), System::nanoTime));
         this.transport = context.transport();
         this.certificateProblems = new CertificateProblems(options.node(), transport, this::voting, System::nanoTime);
         this.staleView = new StaleViewProblem(options.isReplaceable(), this::isStale, System::nanoTime);
@@ -94,6 +96,10 @@ public final class NodeHealth extends Health {
         return transport.certificates();
     }
 
+    public ApiHealth api() {
+        return api;
+    }
+
     /** The peers with which a TLS connection is open. */
     public ConnectedPeers connectedPeers() {
         return transport.connected();
@@ -111,6 +117,7 @@ public final class NodeHealth extends Health {
     public List<String> networkProblems() {
         List<String> problems = new ArrayList<>();
         certificates().ifPresent(certificates -> problems.addAll(certificates.problems()));
+        api.certificate().ifPresent(certificate -> problems.addAll(certificate.problems()));
         transport
                 .failures()
                 .filter(failures -> connection() != Connection.CLOSED)

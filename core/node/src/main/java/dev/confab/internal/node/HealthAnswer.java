@@ -15,10 +15,13 @@ import java.util.TreeMap;
  *
  * @param voters the voters that the node knows of, each with its address or an empty text
  * @param silentVoters from the leader: the voters whose ledgers do not answer it
+ * @param notes what an operator should know, but is no problem; releases before 0.9.0 send none
  */
-record HealthAnswer(NodeReport report, Map<String, String> voters, List<String> silentVoters, Links links) {
+record HealthAnswer(
+        NodeReport report, Map<String, String> voters, List<String> silentVoters, Links links, List<String> notes) {
 
     static final int REJECTIONS_MAX = 5;
+    static final int NOTES_MAX = 16;
     static final int PROBLEM_CHARS_MAX = 1_000;
     static final int TEXT_CHARS_MAX = 300;
 
@@ -38,11 +41,15 @@ record HealthAnswer(NodeReport report, Map<String, String> voters, List<String> 
     }
 
     HealthAnswer(NodeReport report, Map<String, String> voters, List<String> silentVoters) {
-        this(report, voters, silentVoters, Links.UNKNOWN);
+        this(report, voters, silentVoters, Links.UNKNOWN, List.of());
     }
 
     HealthAnswer with(Links known) {
-        return new HealthAnswer(report, voters, silentVoters, known);
+        return new HealthAnswer(report, voters, silentVoters, known, notes);
+    }
+
+    HealthAnswer withNotes(List<String> own) {
+        return new HealthAnswer(report, voters, silentVoters, links, own);
     }
 
     byte[] encode() {
@@ -56,6 +63,12 @@ record HealthAnswer(NodeReport report, Map<String, String> voters, List<String> 
         voters.forEach((node, address) -> writer.writeString(node).writeString(address));
         writer.writeList(silentVoters, WireWriter::writeString);
         writer.writeLong(links.uptimeSeconds()).writeList(links.unreached(), WireWriter::writeString);
+        writer.writeList(
+                notes.stream()
+                        .limit(NOTES_MAX)
+                        .map(note -> cut(note, PROBLEM_CHARS_MAX))
+                        .toList(),
+                WireWriter::writeString);
         return writer.toBytes();
     }
 
@@ -73,7 +86,8 @@ record HealthAnswer(NodeReport report, Map<String, String> voters, List<String> 
         Links links = reader.remaining() > 0
                 ? new Links(reader.readLong(), reader.readList(Links.UNREACHED_MAX, () -> text(reader)))
                 : Links.UNKNOWN;
-        return new HealthAnswer(new NodeReport(node, problem, rejections, count), voters, silent, links);
+        List<String> notes = reader.remaining() > 0 ? reader.readList(NOTES_MAX, () -> text(reader)) : List.of();
+        return new HealthAnswer(new NodeReport(node, problem, rejections, count), voters, silent, links, notes);
     }
 
     private static void write(WireWriter writer, Rejection rejection) {

@@ -152,7 +152,7 @@ final class HealthSurvey {
                     answers.values().stream().map(HealthAnswer::report).toList(),
                     silent().stream().map(HealthSurvey::name).sorted().toList(),
                     outdated.stream().sorted().toList());
-            return MissingLinks.among(answers).attachTo(report);
+            return NodeNotes.attach(report, answers);
         }
 
         private Optional<String> address(String voter) {

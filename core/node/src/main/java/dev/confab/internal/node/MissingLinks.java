@@ -1,10 +1,8 @@
 package dev.confab.internal.node;
 
-import dev.confab.internal.concurrent.Attachments;
 import dev.confab.internal.gossip.transport.ConnectionFailures;
 import dev.confab.internal.gossip.transport.FailureText;
 import dev.confab.internal.text.NameList;
-import dev.confab.runtime.ClusterReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,18 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param links each as "a to b"
  */
-public record MissingLinks(List<String> links) {
+record MissingLinks(List<String> links) {
 
     /** Dials that failed before a node started say nothing about its links. By this uptime they are forgotten. */
     static final long UPTIME_SECONDS_MIN = ConnectionFailures.LINK_PATIENCE.toSeconds();
-
-    private static final Attachments<ClusterReport, MissingLinks> ATTACHED =
-            new Attachments<>(new MissingLinks(List.of()));
-
-    /** Returns those that the survey for this report has found. */
-    public static MissingLinks of(ClusterReport report) {
-        return ATTACHED.of(report);
-    }
 
     /** Takes the answers by node. */
     static MissingLinks among(Map<String, HealthAnswer> answers) {
@@ -43,12 +33,8 @@ public record MissingLinks(List<String> links) {
         return answer != null && answer.links().uptimeSeconds() >= UPTIME_SECONDS_MIN;
     }
 
-    ClusterReport attachTo(ClusterReport report) {
-        return ATTACHED.attach(report, this);
-    }
-
     /** One note for all of them; empty if there are none. */
-    public Optional<String> note() {
+    Optional<String> note() {
         return links.isEmpty()
                 ? Optional.empty()
                 : Optional.of("connections between running nodes keep failing: " + NameList.of(links)

@@ -7,6 +7,7 @@ import dev.confab.internal.backup.Backups;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.transport.ShortLivedThread;
 import dev.confab.internal.gossip.transport.Transport;
+import dev.confab.internal.health.ApiHealth;
 import dev.confab.internal.health.Health;
 import dev.confab.internal.health.LeaderChanges;
 import dev.confab.internal.health.LeaderReachability;
@@ -147,8 +148,10 @@ public final class Node extends Instance {
         SettingHub settings = reads.settings();
         this.rejectingNodes = RejectingNodes.open(
                 network.gossip, network.transport, () -> settings.rejected().size(), System::nanoTime);
+        Supplier<HealthAnswer> answers = healthAnswers(name, problems, settings, cluster);
+        ApiHealth api = nodeHealth.api();
         HealthSurvey health = new HealthSurvey(
-                context, network.survey, rejectingNodes, healthAnswers(name, problems, settings, cluster));
+                context, network.survey, rejectingNodes, () -> answers.get().withNotes(api.notes()));
         SetupSurvey setup = new SetupSurvey(
                 context,
                 clients.nodes(),

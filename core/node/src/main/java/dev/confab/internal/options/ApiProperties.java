@@ -2,13 +2,11 @@ package dev.confab.internal.options;
 
 import dev.confab.access.Right;
 import dev.confab.http.HttpApi;
+import dev.confab.internal.frontend.TokenLine;
 import dev.confab.settings.ValueType;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads an {@link HttpApi} from texts: the properties of a Spring Boot application, or the options of {@code confab node}. */
@@ -17,9 +15,6 @@ public final class ApiProperties {
 
     /** Several may be joined by commas, since each begins with a name and an equals sign. */
     private static final Pattern NEXT_TOKEN = Pattern.compile("\\s*,\\s*(?=[\\w.@-]+=)");
-
-    private static final Pattern TOKEN =
-            Pattern.compile("(?i)([^=,]+)=(.+?)\\s*,\\s*(READ|WRITE|SCHEMA|ADMIN|LAYERS)\\s*,\\s*(.+)");
 
     private ApiProperties() {}
 
@@ -34,6 +29,10 @@ public final class ApiProperties {
         Optional<Path> certificate = properties.apply(PREFIX + "certificate").map(Path::of);
         Optional<Path> key = properties.apply(PREFIX + "key").map(Path::of);
         Optional<String> tokens = properties.apply(PREFIX + "tokens");
+        Optional<Path> clientsFile = properties
+                .apply(PREFIX + "clients-file")
+                .filter(text -> !text.isBlank())
+                .map(Path::of);
         boolean isInsecure = properties
                 .apply(PREFIX + "insecure")
                 .map(ValueType.of(Boolean.class)::decode)
@@ -48,6 +47,7 @@ public final class ApiProperties {
         for (String token : tokens.stream().flatMap(NEXT_TOKEN::splitAsStream).toList()) {
             api = withToken(api, token.strip());
         }
+        api = clientsFile.map(api::clientsFile).orElse(api);
         api = withConsole(api, name -> properties.apply(PREFIX + name));
         return Optional.of(certificate.isPresent() ? api.tls(certificate.get(), key.orElseThrow()) : api);
     }
@@ -82,17 +82,21 @@ public final class ApiProperties {
 
     /** The error does not quote the text, which may be the token itself. */
     private static HttpApi withToken(HttpApi api, String text) {
-        Matcher parts = TOKEN.matcher(text);
-        if (!parts.matches()) {
-            throw new IllegalArgumentException(
-                    "a token of the HTTP API must be written as NAME=FILE,RIGHT,PREFIX, such as ci=/run/secrets/ci,WRITE,prod/acme; the prefix * is everything."
-                            + " For one application, write NAME=FILE,LAYERS,NAMESPACE");
-        }
-        Path file = Path.of(parts.group(2));
-        String right = parts.group(3).toUpperCase(Locale.ROOT);
-        String[] names = parts.group(4).split("\\s*,\\s*", -1);
-        return right.equals("LAYERS")
-                ? api.layersToken(parts.group(1), file, names[0], Arrays.copyOfRange(names, 1, names.length))
-                : api.token(parts.group(1), file, Right.valueOf(right), names);
+        TokenLine line = TokenLine.parse(text)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "a token of the HTTP API must be written as NAME=FILE,RIGHT,PREFIX, such as ci=/run/secrets/ci,WRITE,prod/acme; the prefix * is everything."
+                                + " For one application, write NAME=FILE,LAYERS,NAMESPACE"));
+        Path file = Path.of(line.file());
+        return line.isForLayers()
+                ? api.layersToken(
+                        line.name(),
+                        file,
+                        line.namespaces().get(0),
+                        line.addedLayers().toArray(String[]::new))
+                : api.token(
+                        line.name(),
+                        file,
+                        Right.valueOf(line.right()),
+                        line.namespaces().toArray(String[]::new));
     }
 }

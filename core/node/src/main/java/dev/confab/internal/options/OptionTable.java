@@ -159,6 +159,9 @@ public final class OptionTable {
             Option.of("http-api.tokens", TEXTS)
                     .is(
                             "Files of bearer tokens, each as NAME=FILE,RIGHT,PREFIX, such as ci=/run/secrets/ci,WRITE,prod/acme. The prefix * is everything. NAME=FILE,LAYERS,NAMESPACE reads only the layers of one application; added layers may follow."),
+            Option.of("http-api.clients-file", String.class)
+                    .is(
+                            "File with a line NAME=FILE,LAYERS,NAMESPACE for each application. It is reread each second, so adding or removing a line needs no restart."),
             Option.of("http-api.console=false", Boolean.class)
                     .is("Whether the HTTP API's port also serves the console, at /console/."),
             Option.of("http-api.proposals", String.class)

@@ -21,7 +21,8 @@ final class HealthAnswerTest {
                 new NodeReport("a", Optional.of("the disk is full"), List.of(rejection), 1),
                 Map.of("a", "10.0.0.1:7600", "b", ""),
                 List.of("b"),
-                new HealthAnswer.Links(90, List.of("c", "d")));
+                new HealthAnswer.Links(90, List.of("c", "d")),
+                List.of("line 3 is skipped"));
 
         assertThat(HealthAnswer.decode("a", answer.encode())).isEqualTo(answer);
     }
@@ -52,9 +53,11 @@ final class HealthAnswerTest {
                 new HealthAnswer(new NodeReport("a", Optional.empty(), List.of(), 0), Map.of("a", ""), List.of());
         byte[] bytes = answer.encode();
 
-        int beforeLinks = bytes.length - Long.BYTES - 1;
+        int beforeNotes = bytes.length - 1;
+        int beforeLinks = beforeNotes - Long.BYTES - 1;
         int beforeSilentVoters = beforeLinks - 1;
 
+        assertThat(HealthAnswer.decode("a", Arrays.copyOf(bytes, beforeNotes))).isEqualTo(answer);
         assertThat(HealthAnswer.decode("a", Arrays.copyOf(bytes, beforeLinks))).isEqualTo(answer);
         assertThat(HealthAnswer.decode("a", Arrays.copyOf(bytes, beforeSilentVoters)))
                 .isEqualTo(answer);

@@ -46,6 +46,6 @@ final class MissingLinksTest {
 
     private void answer(String node, Links links) {
         NodeReport report = new NodeReport(node, Optional.empty(), List.of(), 0);
-        answers.put(node, new HealthAnswer(report, Map.of(), List.of(), links));
+        answers.put(node, new HealthAnswer(report, Map.of(), List.of()).with(links));
     }
 }

@@ -50,7 +50,7 @@ public final class FileText {
     }
 
     /** As {@link #decode}, but invalid UTF-8 without a byte order mark is read as ISO-8859-1. */
-    static String decodeLeniently(String name, byte[] bytes, Consumer<String> warn) {
+    public static String decodeLeniently(String name, byte[] bytes, Consumer<String> warn) {
         try {
             return decode(name, bytes);
         } catch (ConfigFormatException e) {

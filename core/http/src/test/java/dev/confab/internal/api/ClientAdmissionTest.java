@@ -1,0 +1,146 @@
+package dev.confab.internal.api;
+
+import static dev.confab.internal.api.ServedCluster.ADMIN;
+import static dev.confab.internal.api.ServedCluster.ORDERS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.ClientOptions;
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.fixtures.FreePorts;
+import dev.confab.http.HttpApi;
+import dev.confab.testing.TestCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A follower serves the clients, and the operator asks the voter. */
+@Tag("slow")
+final class ClientAdmissionTest {
+    private static final String LINE = "orders=orders.token,LAYERS,prod/orders";
+
+    private final ApiClient admin = new ApiClient(FreePorts.port(), ADMIN);
+    private final ApiClient orders = new ApiClient(FreePorts.port(), ORDERS);
+
+    @TempDir
+    private Path home;
+
+    private TestCluster cluster;
+    private Confab gateway;
+
+    @BeforeEach
+    void start() throws IOException {
+        Files.writeString(home.resolve("orders.token"), ORDERS);
+        HttpApi forOperators = ServedCluster.api(home, admin.port());
+        HttpApi forClients = HttpApi.on("127.0.0.1:" + orders.port()).clientsFile(list(""));
+        cluster = TestCluster.of(home, 1)
+                .tuned(options -> options.httpApi(forOperators))
+                .startAll();
+        admin.send("PUT keys/prod/orders/size 1").is("200");
+        gateway = cluster.join("gateway", options -> options.httpApi(forClients));
+        gateway.sync().join();
+    }
+
+    @AfterEach
+    void close() {
+        gateway.close();
+        cluster.close();
+    }
+
+    @Test
+    void shouldNoteTheRefusalsAndWrongLinesOfAnotherNode() throws IOException {
+        orders.send("GET excerpts/prod/orders").is("401 invalid-token");
+        orders.send("GET excerpts/" + ORDERS).is("401 invalid-token");
+        admit(LINE + "\n" + ORDERS, "prod/orders");
+        orders.send("GET excerpts/prod/billing").is("403 denied");
+
+        assertThat(status())
+                .contains(
+                        "gateway: refused clients with 401",
+                        "prod/orders (",
+                        "gateway: refused clients with 403",
+                        "gateway: line 2 of")
+                .containsIgnoringWhitespaces("\"problems\":[]")
+                .doesNotContain(ORDERS);
+        assertThat(gateway.metrics().prometheusText())
+                .contains(
+                        "confab_client_refusals_total{reason=\"invalid_token\"} 2\n",
+                        "confab_client_refusals_total{reason=\"denied\"} 1\n",
+                        "confab_clients 0\n");
+    }
+
+    @Test
+    void shouldKeepAWaitingClientWhoseLineGetsALayerAndRefuseOneWhoseLineIsRemoved() throws IOException {
+        admit(LINE, "prod/orders");
+        CompletableFuture<ApiClient.Answer> kept = poll();
+        admit(LINE + ",shared/db", "shared/db");
+        admin.send("PUT keys/prod/orders/size 2");
+        kept.join().is("200");
+
+        CompletableFuture<ApiClient.Answer> revoked = poll();
+        list("");
+        until(() -> orders.send("GET caller").status().startsWith("401"));
+        admin.send("PUT keys/prod/orders/size 3");
+        revoked.join().is("401 invalid-token");
+    }
+
+    @Test
+    void shouldCountButNotNameAClientWithoutReports() throws IOException {
+        admit(LINE, "prod/orders");
+        ClientOptions options = ClientOptions.of("http://127.0.0.1:" + orders.port(), "prod/orders")
+                .tokenFile(home.resolve("orders.token"));
+
+        try (Confab laptop = client("laptop", options.reports(false));
+                Confab pod = client("pod-1", options)) {
+            until(() -> status().contains(pod.status().node()));
+            awaitClients(2);
+
+            assertThat(status()).doesNotContain(laptop.status().node());
+        }
+    }
+
+    private static Confab client(String name, ClientOptions options) {
+        return Confab.start(ConfabOptions.builder().node(name).client(options).build())
+                .awaitReady(TestCluster.PATIENCE);
+    }
+
+    private CompletableFuture<ApiClient.Answer> poll() {
+        CompletableFuture<ApiClient.Answer> answer =
+                orders.start("GET excerpts/prod/orders?wait=1m&after=" + gateway.token());
+        awaitClients(1);
+        return answer;
+    }
+
+    private void awaitClients(int count) {
+        until(() -> gateway.metrics().prometheusText().contains("confab_clients " + count + "\n"));
+    }
+
+    private void admit(String lines, String readable) throws IOException {
+        list(lines);
+        until(() -> orders.send("GET namespaces/" + readable).status().equals("200"));
+    }
+
+    private Path list(String lines) throws IOException {
+        return Files.move(
+                Files.writeString(home.resolve("next"), lines),
+                home.resolve("clients"),
+                StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private String status() {
+        return admin.send("GET status").is("200").text();
+    }
+
+    private static void until(Callable<Boolean> condition) {
+        await().atMost(TestCluster.PATIENCE).until(condition);
+    }
+}

@@ -1,0 +1,38 @@
+package dev.confab.internal.health;
+
+import dev.confab.internal.gossip.transport.tls.ServerCertificate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What a node's status and metrics know of its HTTP API; nothing if it serves none. Thread-safe. */
+public final class ApiHealth {
+    private final ClientPolls polls;
+    private volatile @Nullable ServerCertificate certificate;
+    private volatile Supplier<List<String>> tokenFaults = List::of;
+
+    ApiHealth(ClientPolls polls) {
+        this.polls = polls;
+    }
+
+    /** Called when the API begins to serve. The supplier must not block. */
+    public void watch(@Nullable ServerCertificate certificate, Supplier<List<String>> tokenFaults) {
+        this.certificate = certificate;
+        this.tokenFaults = tokenFaults;
+    }
+
+    public ClientPolls polls() {
+        return polls;
+    }
+
+    public Optional<ServerCertificate> certificate() {
+        return Optional.ofNullable(certificate);
+    }
+
+    /** Notes, not problems: anybody can cause a refusal, and deleting a token file is a way to revoke it. */
+    public List<String> notes() {
+        return Stream.concat(polls.notes().stream(), tokenFaults.get().stream()).toList();
+    }
+}
