@@ -126,7 +126,7 @@ final class ClientAdmissionTest {
 
     private void admit(String lines, String readable) throws IOException {
         list(lines);
-        until(() -> orders.send("GET namespaces/" + readable).status().equals("200"));
+        until(() -> orders.send("GET caller").text().contains(readable));
     }
 
     private Path list(String lines) throws IOException {
