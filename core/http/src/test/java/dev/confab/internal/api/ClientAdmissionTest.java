@@ -114,6 +114,7 @@ final class ClientAdmissionTest {
     }
 
     private CompletableFuture<ApiClient.Answer> poll() {
+        gateway.sync().join();
         CompletableFuture<ApiClient.Answer> answer =
                 orders.start("GET excerpts/prod/orders?wait=1m&after=" + gateway.token());
         awaitClients(1);
