@@ -234,7 +234,7 @@ final class ExcerptsTest extends SharedCluster {
                         Caffeine.newBuilder().build()),
                 Request.of("GET", uri, Map.of(), new byte[0]),
                 new Query(Routes.at(uri.getRawPath()).get(0), uri),
-                new FileTokenCaller(served.node, node, List.of(all), () -> true),
+                new FileTokenCaller(served.node, node, List.of(all), () -> List.of(all)),
                 node.nanoTime() - time.toNanos()));
     }
 
