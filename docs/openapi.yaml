@@ -815,6 +815,30 @@ paths:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/HiddenKeys'}}},
           headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/uptake/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: getUptake
+      summary: Which nodes and clients reject or hide a value of the layers, or wait for a restart. Needs READ on everything.
+      parameters: [{$ref: '#/components/parameters/namespaceName'}, {$ref: '#/components/parameters/layer'}]
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Uptake'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/arrival:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: getArrival
+      summary: What became of some revisions in each node and client, as the console shows it.
+      parameters: [{name: revision, in: query, required: true, schema: {type: array, items: {$ref: '#/components/schemas/Revision'}, minItems: 1, maxItems: 50}},
+                   {name: namespace, in: query, schema: {$ref: '#/components/schemas/Texts'}, description: 'Lists only their pending restarts.'},
+                   {name: wait, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: 'For pending nodes; default 1s, at most 10s.'}]
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Uptake'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/flags/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
                  {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
@@ -1225,6 +1249,13 @@ components:
       hiddenKeys: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: Among the keys whose last change was one of the revisions.}}}
     Restarts: {type: array, items: {allOf: [{$ref: '#/components/schemas/Restart'}], type: object, unevaluatedProperties: false, required: [node], properties: {
       node: {type: string}}}}
+    Uptake: {description: Its texts are for people and may change., type: object, additionalProperties: false, required: [notes, rows], properties: {
+      notes: {type: array, items: {type: object, additionalProperties: false, required: [tone, text], properties: {
+        tone: {$ref: '#/components/schemas/Tone'}, text: {type: string}}}},
+      rows: {type: array, items: {type: object, additionalProperties: false, required: [application, key, tone, state, detail], properties: {
+        application: {type: string, description: The name of a client ends with (client).}, key: {type: string, description: Empty for a whole revision.},
+        tone: {$ref: '#/components/schemas/Tone'}, state: {type: string}, detail: {type: string}}}}}}
+    Tone: {enum: [good, info, warn, bad]}
     ReportTaken: {type: object, additionalProperties: false, required: [counter], properties: {counter: {type: integer}}}
     HiddenKeys: {type: object, additionalProperties: false, required: [hiddenKeys], properties: {
       overSealed: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: 'Plaintext keys that override a sealed value, each with the layer of that value.'},
@@ -1265,7 +1296,7 @@ components:
         required: [client, application, principal, layers, state, revision, heardMillisAgo, rejections, pendingRestarts], properties: {
         client: {type: string}, application: {type: string}, principal: {type: string}, layers: {$ref: '#/components/schemas/Texts'},
         state: {enum: [alive, silent]}, revision: {type: integer, description: Up to which its listeners and beans are done.}, heardMillisAgo: {type: integer},
-        rejections: {$ref: '#/components/schemas/Texts'},
+        rejections: {$ref: '#/components/schemas/Texts'}, release: {type: string, description: Absent for 0.8.0.},
         pendingRestarts: {type: array, items: {$ref: '#/components/schemas/Restart', unevaluatedProperties: false}}}}},
       vanished: {$ref: '#/components/schemas/Texts', description: They stopped answering within the last hour without leaving.},
       nodes: {type: array, items: {type: object, additionalProperties: false, required: [node, role, state, address, labels], properties: {

@@ -1,15 +1,21 @@
+import dev.confab.ClientOptions;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.gossip.transport.Tls;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** An application that reads two numbers, until its standard input ends. Takes a seed. */
+/** An application that reads two numbers, until its standard input ends. Takes a seed, or a URL to be a client. */
 public final class Orders {
 
     public static void main(String[] args) throws Exception {
         Tls tls = Tls.pem(Path.of("node.pem"), Path.of("node.key"), Path.of("ca.pem")).voters("localhost");
-        ConfabOptions.Builder options = ConfabOptions.builder().node("orders-1").seeds(args[0]).tls(tls);
+        ConfabOptions.Builder options = ConfabOptions.builder().node("orders-1");
+        if (args[0].startsWith("http:")) {
+            options.client(ClientOptions.of(args[0], "prod/acme/orders").tokenFile(Path.of("token")));
+        } else {
+            options.seeds(args[0]).tls(tls);
+        }
         options.label("application", "orders").label("zone", "<img src=x>");
         try (Confab confab = Confab.start(options.build()).awaitReady(Duration.ofMinutes(2))) {
             for (String key : new String[] {"pool.size", "retries"}) {

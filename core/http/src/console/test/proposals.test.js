@@ -253,17 +253,12 @@ describe('proposals', { timeout: 900_000 }, () => {
         await root.sees(/Proposal for prod\/acme\S*proposed/);
         await root.open('browse?ns=prod/acme/other');
         await root.sees('Asks all nodes');
-        assert.doesNotMatch(root.received, /v1\/status/);
+        assert.doesNotMatch(root.received, /v1\/uptake/);
         await root.click('Check the applications');
-        await root.sees('No node reports');
-        await root.page.route(/v1\/status/, async (route) => {
-            const status = await (await route.fetch()).json();
-            status.nodes[0].pendingRestarts = [{ namespace: 'prod', key: 'server.port', bean: 'server' }];
-            await route.fulfill({ json: status });
-        });
+        await root.sees('No application reports');
         await root.open(`browse?ns=${ORDERS}`);
         await root.click('Check the applications');
-        await root.sees('pool.sizeorders-1rejects it', 'server.portconfig-0needs a restart');
+        await root.sees('pool.sizeorders-1rejects it');
         await root.inspect('uptake');
         await root.page.close();
         assert.equal(await people.alice.control('Check the applications').count(), 0);

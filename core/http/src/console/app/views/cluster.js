@@ -1,11 +1,13 @@
-// The problems of the cluster, and its nodes by region and zone.
+// The problems of the cluster, its nodes by region and zone, and its clients.
 import { h } from '../preact.js';
 import { useApi } from '../api.js';
 import { all, badge, count, loaded, muted, note, some } from '../ui.js';
 
 /** @typedef {Api['Status']['nodes'][number]} Member */
+/** @typedef {NonNullable<Api['Status']['clients']>[number]} Client */
 
 const DEPARTED_SHOWN = 6;
+const CLIENTS_SHOWN = 24;
 
 export function Cluster() {
     return all(h('h1', null, 'Cluster'), loaded(useApi('Status', 'status', { everyMillis: 10_000 }), overview));
@@ -15,8 +17,12 @@ export function Cluster() {
 function overview(status) {
     const nodes = status.nodes.filter((node) => !hasDeparted(node, status));
     const departed = status.nodes.filter((node) => hasDeparted(node, status)).sort((a, b) => silence(a) - silence(b));
+    const rejecting = status.clients?.filter(isRejecting).length ?? 0;
     return [
-        status.problems.length === 0 ? note('good', 'No node reports a problem.') : status.problems.map((text) => note('bad', text)),
+        rejecting > 0 && note('bad', `Values are rejected by ${count(rejecting, 'client')}.`),
+        status.problems.length === 0
+            ? note(rejecting > 0 ? 'info' : 'good', 'No node reports a problem.')
+            : status.problems.map((text) => note('bad', text)),
         status.notes.map((text) => note('info', text)),
         h(
             'p',
@@ -31,6 +37,7 @@ function overview(status) {
                 .sort()
                 .map((name) => h('section', null, h('h2', null, name), tiles(nodes.filter((node) => place(node) === name)))),
         ),
+        status.clients && clientSection(status.clients),
         departed.length > 0 && h('section', null, h('h2', null, 'Departed'), some(departed, DEPARTED_SHOWN, 'departed node', tiles)),
     ];
 }
@@ -58,5 +65,35 @@ function tile({ node, role, state, behind, labels, problem, rejectedValueCount, 
         role !== 'follower' && badge('info', role),
         h('div', null, [state, behind && `${count(behind, 'revision')} behind`, labels.application].filter(Boolean).join(' · ')),
         h('div', null, where),
+    );
+}
+
+/** @param {Client} client */
+const isRejecting = ({ state, rejections }) => state === 'alive' && rejections.length > 0;
+
+/** @param {Client} client */
+const isWell = ({ state, rejections }) => state === 'alive' && rejections.length === 0;
+
+/** Those that need attention come first. @param {Client[]} clients */
+function clientSection(clients) {
+    const sorted = [...clients.filter((client) => !isWell(client)), ...clients.filter(isWell)];
+    return h(
+        'section',
+        null,
+        h('h2', null, 'Clients'),
+        h('p', null, muted('By their own reports. Problems other than rejections and restarts are only in their logs.')),
+        some(sorted, CLIENTS_SHOWN, 'client', (shown) => h('ul', { class: 'tiles' }, shown.map(clientTile))),
+    );
+}
+
+/** @param {Client} client */
+function clientTile(client) {
+    return h(
+        'li',
+        { class: isWell(client) ? 'good' : 'warn' },
+        h('strong', null, client.client),
+        isRejecting(client) && badge('bad', 'rejects a value'),
+        h('div', null, `${client.state} · ${client.application} · release ${client.release ?? '0.8.0'}`),
+        h('div', null, client.layers[0]),
     );
 }

@@ -3,7 +3,8 @@ import { useApi } from '../api.js';
 import { h } from '../preact.js';
 import { session } from '../session.js';
 import { all, count, link, note, some } from '../ui.js';
-import { names } from './hidden-and-restarts.js';
+
+const NAMES_MAX = 5;
 
 /** How often a page asks all nodes. */
 export const SURVEY_MILLIS = 30_000;
@@ -49,7 +50,9 @@ export function useLayers({ ns, layers: chosen }) {
 }
 
 /** @param {Api['LayerList']} list */
-const applicationsOf = ({ applications }) => names(applications) || 'a running application';
+const applicationsOf = ({ applications }) =>
+    applications.slice(0, NAMES_MAX).join(', ') + (applications.length > NAMES_MAX ? ` and ${applications.length - NAMES_MAX} more` : '') ||
+    'a running application';
 
 /** Names the layers and their source, and what may give an application other values. @param {{at: Record<string, string>, shown: Layers, view?: string}} props */
 export function LayerNotice({ at, shown: { layers, layer, source, running }, view = 'browse' }) {

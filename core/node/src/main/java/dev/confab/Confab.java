@@ -407,7 +407,7 @@ public final class Confab implements AutoCloseable {
     }
 
     /**
-     * Asks all nodes which changed keys their Spring beans take only at the next start, such as the URL of a connection pool. Such a node
+     * Asks all nodes and clients which changed keys their Spring beans take only at the next start, such as the URL of a connection pool. Such a node
      * counts as {@linkplain #awaitApplied applied} and has no {@linkplain Status#problem problem}.
      */
     public CompletableFuture<PendingRestarts> pendingRestarts() {

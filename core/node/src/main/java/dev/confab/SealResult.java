@@ -39,7 +39,10 @@ public final class SealResult {
         return plaintextValues > 0 || valuesOnOldKeys > 0;
     }
 
-    /** The living nodes that have private keys for the prefix, but not this one; sorted. They cannot decrypt new or resealed values. */
+    /**
+     * The living nodes and clients that have private keys for the prefix, but not this one; sorted. They cannot decrypt new or resealed
+     * values. The name of a client ends with {@code " (client)"}.
+     */
     public List<String> nodesLackingKey() {
         return nodes.lacking();
     }
@@ -52,7 +55,10 @@ public final class SealResult {
         return nodes.older();
     }
 
-    /** The living nodes that did not answer, so that their release and keys are unknown; sorted. Seal to the same key again to ask once more. */
+    /**
+     * Those whose keys are unknown, sorted: living nodes that did not answer, and clients of the prefix that run 0.8.0 or have stopped
+     * reporting. Seal to the same key again to ask once more.
+     */
     public List<String> silentNodes() {
         return nodes.silent();
     }

@@ -206,11 +206,11 @@ final class CommandsWithClientsTest {
 
         assertThat(started.exitCode()).isZero();
         assertThat(started.out() + started.err())
-                .contains("clients get the values only at the promotion: tried-1", "it would pause");
+                .contains("clients get the values only at the promotion: 1 now", "it would pause");
         assertThat(shop.node().rollout(id).status().phase()).isEqualTo(RolloutPhase.PAUSED);
         assertThat(shop.node().rollout(id).status().note())
                 .startsWith("only clients read tried size")
-                .contains("tried-1");
+                .doesNotContain("tried-1");
         assertThat(size.get()).isEqualTo(1);
 
         shop.withFollower(ConfabOptions.builder(), node -> {

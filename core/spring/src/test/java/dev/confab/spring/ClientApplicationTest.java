@@ -163,10 +163,8 @@ final class ClientApplicationTest {
             assertThat(context.getBean(Confab.class).isClient()).isTrue();
 
             await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(surveys.setup()
-                                    .thenCompose(done -> surveys.clients())
-                                    .join()
-                                    .clients())
+                    .untilAsserted(() -> assertThat(
+                                    surveys.setup().join().answers().clients().all())
                             .map(client -> client.summary().runsExpressions())
                             .containsExactly(!isExact));
         }

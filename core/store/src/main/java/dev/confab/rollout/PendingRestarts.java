@@ -7,8 +7,10 @@ import java.util.List;
 /**
  * The changed keys that beans of running applications, or the programs of agents, take only at their next start. Immutable.
  *
- * @param keys sorted by node, namespace, key and bean; at most a thousand of each node
- * @param silent the nodes that did not answer, or whose release does not know the question; sorted
+ * @param keys sorted by node, namespace, key and bean; at most a thousand of each node, and 50 of each client. The name of a client
+ *     ends with {@code " (client)"}
+ * @param silent the nodes that did not answer, or whose release does not know the question, and the clients that have stopped
+ *     reporting; sorted
  */
 public record PendingRestarts(List<Key> keys, List<String> silent) {
 
@@ -47,7 +49,7 @@ public record PendingRestarts(List<Key> keys, List<String> silent) {
         silent = silent.stream().sorted().toList();
     }
 
-    /** The nodes that need or may need a restart, sorted. */
+    /** The nodes and clients that need or may need a restart, sorted. */
     public List<String> nodes() {
         return keys.stream().filter(Key::mayHelp).map(Key::node).distinct().toList();
     }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * @param readers the applications that have a setting or listener on it, for each key that has any; a Spring application listens to all
  * @param unread the other keys, which code may still read
  * @param missing the applications that look for it, for each key that none of their layers has
- * @param silent the nodes that did not answer, and may read anything
+ * @param silent the nodes that did not answer, for themselves or their clients, and may read anything
  */
 public record Usage(
         SortedMap<String, List<String>> readers,

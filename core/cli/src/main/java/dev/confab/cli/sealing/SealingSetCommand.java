@@ -10,6 +10,8 @@ import dev.confab.internal.api.message.AccessMessages.SealBody;
 import dev.confab.internal.api.message.AccessMessages.SealOutcome;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.NameList;
+import dev.confab.internal.usage.Application;
 import dev.confab.internal.write.ClientSealing;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
@@ -66,14 +68,18 @@ final class SealingSetCommand extends PermissionCommand {
                         .addTo(ApiRequest.inNamespace("PUT", "sealing", prefix))
                         .withBody(body),
                 SealOutcome.class);
-        warnOf(
-                report.nodesLackingKey(),
-                "read this prefix and lack the key " + key.id()
-                        + "; restart them with it before anything is written or resealed");
-        warnOf(report.olderNodes(), "run a release before 0.3.0, which gives applications ciphertext; upgrade them");
-        warnOf(
+        String lack = "read this prefix and lack the key " + key.id()
+                + "; restart them with it before anything is written or resealed";
+        warnOfNodes(report.nodesLackingKey(), lack);
+        warnOfClients(report.nodesLackingKey(), lack);
+        warnOfNodes(
+                report.olderNodes(), "run a release before 0.3.0, which gives applications ciphertext; upgrade them");
+        warnOfNodes(
                 report.silentNodes(),
                 "did not answer, so their release and keys are unknown; repeat this command to ask again");
+        warnOfClients(
+                report.silentNodes(),
+                "run 0.8.0 or have stopped reporting, so their keys are unknown; make sure that they have " + key.id());
         return Report.of(report.write())
                 .with(
                         remainder(report),
@@ -126,7 +132,17 @@ final class SealingSetCommand extends PermissionCommand {
         approval.confirm(program().console(), text, text + "\nDo all readers have that key?");
     }
 
-    private void warnOf(List<String> nodes, String problem) {
+    /** Names only the first few, since there may be thousands. */
+    private void warnOfClients(List<String> names, String problem) {
+        List<String> clients = names.stream().filter(Application::isClient).toList();
+        if (!clients.isEmpty()) {
+            program().warn("these clients " + problem + ": " + NameList.of(clients));
+        }
+    }
+
+    private void warnOfNodes(List<String> names, String problem) {
+        List<String> nodes =
+                names.stream().filter(name -> !Application.isClient(name)).toList();
         if (!nodes.isEmpty()) {
             program().warn("these nodes " + problem + ": " + String.join(", ", nodes));
         }

@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Which nodes and clients applied or rejected a write. Each is in exactly one of applied, rejecting, pending, silent and vanished. A
@@ -123,7 +122,7 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
     }
 
     private int exitCode() {
-        if (!rejecting().isEmpty() || !clients().rejecting().isEmpty()) {
+        if (!adoption.merged().rejecting().isEmpty()) {
             return ExitCode.REFUSED;
         }
         return isSettled() ? ExitCode.DONE : ExitCode.NO_QUORUM;
@@ -131,11 +130,12 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
 
     private String complaint() {
         List<String> lines = new ArrayList<>();
-        addRejections(lines, rejecting(), "");
-        addRejections(lines, clients().rejecting(), " (client)");
-        lines.addAll(RestartLines.of(Stream.concat(adoption.restarts().stream(), clients().restarts().stream())
-                .filter(key -> namespaces.contains(key.namespace()) && (key.mayHelp() || !isHidden(key)))
-                .toList()));
+        AdoptionView all = adoption.merged();
+        addRejections(lines, all.rejecting());
+        lines.addAll(RestartLines.of(
+                HiddenView.withoutHidden(all.restarts(), all.hiddenKeys().orElse(List.of()))
+                        .filter(key -> namespaces.contains(key.namespace()))
+                        .toList()));
         HiddenView.warnings(hiddenKeys()).forEach(warning -> lines.add("warning: " + warning));
         HiddenView.plaintextWarning(overSealed()).ifPresent(warning -> lines.add("warning: " + warning));
         addNodes(
@@ -164,19 +164,11 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
         return Escapes.lines(lines.stream());
     }
 
-    /** Quarkus reports such a key among the restarts too. */
-    private boolean isHidden(PendingRestarts.Key key) {
-        return adoption.hiddenKeys().orElse(List.of()).stream()
-                .anyMatch(view -> view.namespace().equals(key.namespace())
-                        && view.keys().containsKey(key.key())
-                        && view.nodes().contains(key.node()));
-    }
-
-    private static void addRejections(List<String> lines, Map<String, String> rejecting, String suffix) {
+    private static void addRejections(List<String> lines, Map<String, String> rejecting) {
         Map<String, List<String>> namesByReason = new LinkedHashMap<>();
         rejecting.forEach((name, reason) -> namesByReason
                 .computeIfAbsent(reason, first -> new ArrayList<>())
-                .add(name + suffix));
+                .add(name));
         namesByReason.forEach((reason, names) -> lines.add(NameList.of(names)
                 + (names.size() == 1 ? " rejects it: " : " reject it: ")
                 + Passwords.masked(reason)));

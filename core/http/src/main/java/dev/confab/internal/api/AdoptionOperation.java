@@ -5,7 +5,12 @@ import dev.confab.history.HistoryRange;
 import dev.confab.internal.api.message.NodeMessages.AdoptionView;
 import dev.confab.internal.api.message.NodeMessages.ClientAdoptionView;
 import dev.confab.internal.api.message.NodeMessages.HiddenKeysView;
+import dev.confab.internal.local.BeanContainer.PendingRestart;
+import dev.confab.internal.usage.Answers;
+import dev.confab.internal.usage.Application;
+import dev.confab.internal.usage.Clients;
 import dev.confab.internal.usage.KnownClient;
+import dev.confab.internal.usage.RestartSurvey;
 import dev.confab.internal.watch.AdoptionOfClients;
 import dev.confab.rollout.Adoption;
 import dev.confab.rollout.PendingRestarts;
@@ -13,7 +18,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -30,7 +34,7 @@ final class AdoptionOperation {
 
     private AdoptionOperation() {}
 
-    static Record adoption(Call call) {
+    static AdoptionView adoption(Call call) {
         Duration time =
                 call.query().duration("wait", ApiLimits.ADOPTION_WAIT_MAX).orElse(Duration.ofSeconds(1));
         // Before the wait too: a node that returns during it is not asked.
@@ -42,17 +46,24 @@ final class AdoptionOperation {
         vanished.addAll(call.confab().vanishedNodes());
         names(nodes).forEach(vanished::remove);
         HiddenKeysView hidden = HiddenKeyViews.ofRevisions(call, Set.copyOf(revisions(call)));
+        Answers<List<PendingRestart>> running =
+                call.node().surveys().restarts(call::maySee).join();
+        List<PendingRestarts.Key> restarts = RestartSurvey.listed(running).keys().stream()
+                .filter(key -> call.mayRead(key.namespace()))
+                .toList();
         return new AdoptionView(
                 nodes.applied(),
                 nodes.rejecting(),
                 nodes.pending(),
                 nodes.silent(),
                 Optional.of(List.copyOf(vanished)),
-                readable(call, call.confab().pendingRestarts().join().keys().stream()),
+                restarts.stream()
+                        .filter(key -> !Application.isClient(key.node()))
+                        .toList(),
                 Optional.of(hidden.hiddenKeys()),
                 hidden.hiddenKeysUnknown(),
                 hidden.overSealed(),
-                view(call, clients));
+                view(clients, unseen(call, running.clients()), restarts));
     }
 
     /** Combines the answers about several revisions; for each name the worst one counts. */
@@ -91,35 +102,32 @@ final class AdoptionOperation {
                 .flatMap(Collection::stream);
     }
 
+    /** The clients that the caller may not see. One that has gone since the wait stays in the answer, or its rejection would be lost. */
+    private static Set<String> unseen(Call call, Clients known) {
+        return known.all().stream()
+                .filter(client -> !call.maySee(client))
+                .map(KnownClient::name)
+                .collect(Collectors.toSet());
+    }
+
     /** Empty if there is no client that the caller may see. */
-    private static Optional<ClientAdoptionView> view(Call call, Adoption clients) {
-        if (names(clients).findAny().isEmpty()) {
-            return Optional.empty();
-        }
-        List<KnownClient> known = call.node().surveys().clients().join().clients();
-        List<KnownClient> visible = known.stream().filter(call::maySee).toList();
-        // A client that has gone since the wait stays in the answer, or its rejection would be lost.
-        Set<String> unseen = known.stream().map(KnownClient::name).collect(Collectors.toCollection(HashSet::new));
-        visible.forEach(client -> unseen.remove(client.name()));
+    private static Optional<ClientAdoptionView> view(
+            Adoption clients, Set<String> unseen, List<PendingRestarts.Key> restarts) {
         NavigableMap<String, String> rejecting = new TreeMap<>(clients.rejecting());
         rejecting.keySet().removeAll(unseen);
-        Stream<PendingRestarts.Key> restarts =
-                visible.stream().filter(client -> !client.isSilent()).flatMap(client -> client.restarts().stream());
         return Optional.of(new ClientAdoptionView(
                         without(unseen, clients.applied()),
                         rejecting,
                         without(unseen, clients.pending()),
                         without(unseen, clients.silent()),
-                        readable(call, restarts)))
+                        restarts.stream()
+                                .filter(key -> Application.isClient(key.node()))
+                                .toList()))
                 .filter(view -> view.count() > 0);
     }
 
     private static List<String> without(Set<String> unseen, List<String> names) {
         return names.stream().filter(name -> !unseen.contains(name)).toList();
-    }
-
-    private static List<PendingRestarts.Key> readable(Call call, Stream<PendingRestarts.Key> restarts) {
-        return restarts.filter(key -> call.mayRead(key.namespace())).toList();
     }
 
     /** A node answers for an older revision at once, maybe with a rejection that the newest is about to end. So it is asked again after that. */

@@ -7,10 +7,9 @@ import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.text.NameList;
 import dev.confab.internal.usage.ClientReport;
 import dev.confab.internal.usage.ClientSummary;
-import dev.confab.internal.usage.ClientSurvey;
+import dev.confab.internal.usage.Clients;
 import dev.confab.internal.usage.KnownClient;
 import dev.confab.internal.usage.RejectedRevision;
-import dev.confab.rollout.PendingRestarts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +39,9 @@ final class ClientOperations {
     }
 
     /** Empty without clients. */
-    static Optional<List<ClientView>> views(Call call, ClientSurvey.Result found) {
-        call.reserveEntries(found.clients().size());
-        return Optional.of(found.clients().stream().map(ClientOperations::view).toList())
+    static Optional<List<ClientView>> views(Call call, Clients found) {
+        call.reserveEntries(found.all().size());
+        return Optional.of(found.all().stream().map(ClientOperations::view).toList())
                 .filter(all -> !all.isEmpty());
     }
 
@@ -51,6 +50,7 @@ final class ClientOperations {
                 client.name(),
                 client.application(),
                 client.principal(),
+                Optional.of(client.summary().release()).filter(release -> !release.isEmpty()),
                 client.layers(),
                 client.isSilent() ? "silent" : "alive",
                 client.finished().revision(),
@@ -62,19 +62,14 @@ final class ClientOperations {
     }
 
     /** Notes, not problems: whoever has a token can send a report, and must not fail the cluster's check with it. */
-    static List<String> notes(ClientSurvey.Result found) {
+    static List<String> notes(Clients found) {
         List<KnownClient> living = found.living();
         List<KnownClient> silent =
-                found.clients().stream().filter(KnownClient::isSilent).toList();
+                found.all().stream().filter(KnownClient::isSilent).toList();
         List<String> notes = new ArrayList<>();
         addNotes(notes, living, client -> reasons(client).map(why -> why + "; rejected by these clients: "));
         addNotes(notes, silent, client -> Stream.of("these clients have stopped reporting, and may have old values: "));
-        addNotes(
-                notes,
-                living,
-                client -> client.restarts().stream()
-                        .filter(PendingRestarts.Key::mayHelp)
-                        .map(key -> key.key() + " of " + key.namespace() + " waits for a restart of these clients: "));
+
         addNotes(
                 notes,
                 living,

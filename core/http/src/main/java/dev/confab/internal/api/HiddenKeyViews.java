@@ -66,8 +66,10 @@ final class HiddenKeyViews {
 
     /** For keys by their namespaces, which the caller may read. */
     static HiddenKeysView of(Call call, Map<String, ? extends Collection<String>> keys) {
-        HidingSurvey.Result result =
-                call.node().surveys().hiddenKeys(keys, call::maySee).join();
+        return of(call, call.node().surveys().hiddenKeys(keys, call::maySee).join());
+    }
+
+    static HiddenKeysView of(Call call, HidingSurvey.Result result) {
         return new HiddenKeysView(
                 views(nodesByKey(call, result.findings(), Finding::keys)),
                 result.outdated(),

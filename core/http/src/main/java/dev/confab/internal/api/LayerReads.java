@@ -67,7 +67,7 @@ final class LayerReads {
                 : merged.values().toMap();
     }
 
-    private static LayeredValues merged(Call call, Layers layers, long entriesPerKey) {
+    static LayeredValues merged(Call call, Layers layers, long entriesPerKey) {
         layers.namespaces()
                 .forEach(name -> call.reserveEntries(
                         entriesPerKey * call.state().namespace(name).size()));

@@ -7,6 +7,7 @@ import dev.confab.internal.api.message.NodeMessages.NodeView;
 import dev.confab.internal.api.message.NodeMessages.RejectionView;
 import dev.confab.internal.api.message.NodeMessages.RestartView;
 import dev.confab.internal.text.NameList;
+import dev.confab.internal.usage.Application;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
 import dev.confab.runtime.ClusterReport.Voter;
@@ -23,6 +24,9 @@ import java.util.TreeSet;
 
 /** Puts together what {@code status} has learned about each node. Immutable. */
 record NodeViews(Status own, ClusterReport cluster, PendingRestarts restarts) {
+
+    /** Whoever has a token can send reports, so the notes that only clients cause are limited. */
+    private static final int CLIENT_NOTES_MAX = 100;
 
     /** Returns a view of each peer, and of each voter that was gone before this node joined, sorted by name. */
     List<NodeView> of(List<PeerStatus> peers) {
@@ -76,8 +80,12 @@ record NodeViews(Status own, ClusterReport cluster, PendingRestarts restarts) {
         nodes.put(
                 "believes every member, not only the voters; it needs 0.3.0 and Tls.voters(...)",
                 new TreeSet<>(unprotected));
+        int clientNotes = 0;
         for (PendingRestarts.Key key : restarts.keys()) {
-            nodes.computeIfAbsent(note(key), any -> new TreeSet<>()).add(key.node());
+            String note = note(key);
+            if (!Application.isClient(key.node()) || nodes.containsKey(note) || clientNotes++ < CLIENT_NOTES_MAX) {
+                nodes.computeIfAbsent(note, any -> new TreeSet<>()).add(key.node());
+            }
         }
         return nodes.entrySet().stream()
                 .filter(note -> !note.getValue().isEmpty())

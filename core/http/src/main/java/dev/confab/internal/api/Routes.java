@@ -19,6 +19,8 @@ final class Routes {
             Route.json("GET /v1/status", "wait", BLOCKING, StatusOperation::status),
             Route.json("GET /v1/setup", "", BLOCKING, SetupOperation::setup),
             Route.json("GET /v1/adoption", "revision wait", BLOCKING, AdoptionOperation::adoption),
+            Route.json("GET /v1/arrival", "revision wait namespace", BLOCKING, RevisionUptake::of),
+            Route.json("GET /v1/uptake/{namespace}", "layer", BLOCKING, NamespaceUptake::of),
             Route.json("POST /v1/client-reports", "", REPORT, ClientOperations::report),
             Route.tagged("/v1/sealing", "", MEMORY, SealOperations::list),
             Route.json("PUT /v1/sealing/{namespace}", "", WITH_BODY, SealOperations::seal),

@@ -4,10 +4,9 @@ import dev.confab.access.Grant;
 import dev.confab.internal.api.message.NodeMessages.SetupView;
 import dev.confab.internal.node.SetupSurvey;
 import dev.confab.internal.node.SetupSurvey.Weakness;
-import dev.confab.internal.usage.ClientSurvey;
-import dev.confab.internal.usage.KnownClient;
+import dev.confab.internal.usage.Answers;
+import dev.confab.internal.usage.Application;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Asks all nodes and clients for the weaknesses of their setup. Those would help an intruder, so it needs {@code READ} on everything. */
 final class SetupOperation {
@@ -16,27 +15,21 @@ final class SetupOperation {
 
     static Record setup(Call call) {
         call.requireReadable(Grant.EVERYTHING);
-        SetupSurvey.Result nodes = call.node().surveys().setup().join();
-        ClientSurvey.Result clients = call.node().surveys().clients().join();
-        call.reserveEntries(nodes.answers().size() + clients.clients().size());
-        Stream<String> inexactClients = clients.living().stream()
-                .filter(client -> client.summary().runsExpressions())
-                .map(client -> client.name() + KnownClient.SUFFIX);
+        SetupSurvey.Result setup = call.node().surveys().setup().join();
+        List<String> answered = setup.answers().names(any -> true);
+        call.reserveEntries(answered.size());
         return new SetupView(
-                nodes.hasTls(),
-                List.copyOf(nodes.answers().keySet()),
-                nodes.outdated(),
-                Stream.concat(nodes.silent().stream(), clients.silentNodes().stream())
-                        .distinct()
-                        .toList(),
-                nodes.having(Weakness.OWN_AUTHORITY),
-                nodes.having(Weakness.SEVERAL_AUTHORITIES),
-                nodes.having(Weakness.NO_VOTER_NAMES),
-                nodes.having(Weakness.NO_BACKUPS),
-                nodes.having(Weakness.BACKUPS_FAIL),
-                Stream.concat(nodes.having(Weakness.RUNS_EXPRESSIONS).stream(), inexactClients)
-                        .toList(),
-                nodes.having(Weakness.OLD_SHARED_CERTIFICATE),
-                nodes.having(Weakness.PROCESS_DURABILITY));
+                setup.hasTls(),
+                answered.stream().filter(name -> !Application.isClient(name)).toList(),
+                setup.answers().missing(Answers.Gap.OUTDATED),
+                setup.answers().missing(Answers.Gap.SILENT),
+                setup.having(Weakness.OWN_AUTHORITY),
+                setup.having(Weakness.SEVERAL_AUTHORITIES),
+                setup.having(Weakness.NO_VOTER_NAMES),
+                setup.having(Weakness.NO_BACKUPS),
+                setup.having(Weakness.BACKUPS_FAIL),
+                setup.having(Weakness.RUNS_EXPRESSIONS),
+                setup.having(Weakness.OLD_SHARED_CERTIFICATE),
+                setup.having(Weakness.PROCESS_DURABILITY));
     }
 }

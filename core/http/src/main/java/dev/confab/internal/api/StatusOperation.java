@@ -9,11 +9,14 @@ import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.api.message.NodeMessages.StatusView;
 import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.node.Diagnosis;
 import dev.confab.internal.node.NodeNotes;
 import dev.confab.internal.state.BrokenLists;
 import dev.confab.internal.text.NameList;
-import dev.confab.internal.usage.ClientSurvey;
+import dev.confab.internal.usage.Answers;
+import dev.confab.internal.usage.Clients;
+import dev.confab.internal.usage.RestartSurvey;
 import dev.confab.internal.voters.Placement;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
@@ -39,8 +42,10 @@ final class StatusOperation {
         awaitPeerHeads(
                 confab, call.query().duration("wait", ApiLimits.STATUS_WAIT_MAX).orElse(Duration.ofSeconds(1)));
         ClusterReport cluster = confab.inspect().join();
-        PendingRestarts restarts = confab.pendingRestarts().join();
-        ClientSurvey.Result clients = call.node().surveys().clients().join();
+        Answers<List<PendingRestart>> applications =
+                call.node().surveys().restarts(client -> true).join();
+        PendingRestarts restarts = RestartSurvey.listed(applications);
+        Clients clients = applications.clients();
         Status status = confab.status();
         boolean isDiscovered = call.node().hasDiscovery();
         List<PeerStatus> nodes = Stream.concat(confab.peers().stream(), Stream.of(self(call, status)))

@@ -19,6 +19,7 @@ import dev.confab.internal.statuspage.StatusReport.Self;
 import dev.confab.internal.statuspage.StatusReport.Voter;
 import dev.confab.internal.text.NameList;
 import dev.confab.internal.text.Passwords;
+import dev.confab.internal.usage.ClientCount;
 import dev.confab.model.Pending;
 import dev.confab.runtime.ClusterReport;
 import java.time.Clock;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +61,7 @@ final class ReportReader {
      * @param listsEmptyNamespaces whether namespaces without keys are listed
      */
     StatusReport read(PageQuery query, boolean hasValues, boolean listsEmptyNamespaces) {
+        CompletableFuture<ClientCount> clients = countClients();
         State state = node.reads().stableState();
         State replicated = node.replica().state();
         Recent recent = recentChanges.at(replicated);
@@ -76,11 +79,19 @@ final class ReportReader {
                 recent.shown(replicated.seals(), hasValues),
                 recent.note(),
                 fleet.fleet(),
+                clients.join().equals(ClientCount.NONE) ? null : clients.join(),
                 voters,
                 (int) ScheduleIndex.size(state),
                 pending.stream().map(ReportReader::pendingChange).toList(),
                 sealed(state.seals()),
                 new ConfigurationReader(state, keyPages, hasValues).read(query, listsEmptyNamespaces));
+    }
+
+    /** Only on the leader, as {@link #problems}. The page needs no token, so it has neither their names nor their texts. */
+    private CompletableFuture<ClientCount> countClients() {
+        boolean isLeader =
+                node.cluster().leader().equals(Optional.of(node.cluster().self().id()));
+        return isLeader ? node.surveys().clientCount() : CompletableFuture.completedFuture(ClientCount.NONE);
     }
 
     /** Only the leader asks the other nodes: if every page did, a monitored fleet would send a question for each pair of nodes. */

@@ -1,6 +1,7 @@
 package dev.confab.internal.statuspage;
 
 import dev.confab.internal.node.Diagnosis;
+import dev.confab.internal.usage.ClientCount;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param rollouts the first of the open ones, and the last that ended
  * @param changes the last ones, newest first
  * @param historyNote why there are no changes, or fewer than there could be; null if there is nothing to say
+ * @param clients null without any, or if this node does not lead
  * @param voters who votes, by name
  * @param pendingCount how many changes the cluster will make by itself; the first of them are in {@code pending}
  * @param sealed null if no prefix is sealed
@@ -29,6 +31,7 @@ record StatusReport(
         List<Change> changes,
         @Nullable String historyNote,
         Fleet fleet,
+        @Nullable ClientCount clients,
         List<Voter> voters,
         int pendingCount,
         List<PendingChange> pending,

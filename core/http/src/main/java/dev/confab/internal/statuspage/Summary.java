@@ -1,6 +1,7 @@
 package dev.confab.internal.statuspage;
 
 import dev.confab.internal.statuspage.StatusReport.Self;
+import dev.confab.internal.usage.ClientCount;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +29,25 @@ final class Summary {
         }
         int all = report.fleet().answering() + report.fleet().silentCount();
         facts.add(all == 1 ? "no other nodes" : report.fleet().answering() + " of " + all + " nodes answer");
+        if (report.clients() != null) {
+            facts.add(clients(report.clients()));
+        }
         if (self.placement() != null) {
             facts.add(self.placement());
         }
         return String.join(" · ", facts);
+    }
+
+    private static String clients(ClientCount count) {
+        return count.reporting()
+                + (count.reporting() == 1 ? " client" : " clients")
+                + part(count.rejecting(), "rejecting a value")
+                + part(count.awaitingRestart(), "waiting for a restart")
+                + part(count.silent(), "more silent")
+                + (count.isComplete() ? "" : ", as far as known");
+    }
+
+    private static String part(int count, String words) {
+        return count == 0 ? "" : ", " + count + " " + words;
     }
 }

@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -100,7 +101,13 @@ final class ClientOperationsTest extends SharedCluster {
 
     private static ClientReport report(String name, String... layers) {
         ClientSummary summary = new ClientSummary(
-                "", List.of(layers), List.of(new RejectedRevision(0, "a", "two\nlines")), List.of(), false);
+                "",
+                List.of(layers),
+                List.of(new RejectedRevision(0, "a", "two\nlines")),
+                List.of(),
+                false,
+                "",
+                Optional.empty());
         ByteBuffer noKeys = ByteBuffer.allocate(0);
         ClientReport goodbye = new ClientReport(
                         name.hashCode(), 1, PeerId.of(name), Token.NOWHERE, Token.NOWHERE, summary.encode(), noKeys)

@@ -75,6 +75,7 @@ final class ServedCluster implements AutoCloseable {
         return """
                 GET caller
                 GET status?wait=0s
+                GET uptake/NS
                 GET setup
                 GET sealing
                 GET access
@@ -140,6 +141,7 @@ final class ServedCluster implements AutoCloseable {
                 DELETE labels/NS?label=undone
                 DELETE labels/NS?label=good
                 GET adoption?revision=2&revision=3&wait=10ms
+                GET arrival?revision=2&wait=10ms
                 POST rollouts?dryRun=true {'namespaces':{'NS':{'values':{'a':'7'}}},'steps':['10%'],'requests':true}
                 POST rollouts {'namespaces':{'NS':{'values':{'a':'7'}}},'steps':[1,'50%'],'observe':'1h','paused':true,'labels':{'zone':'a'}}
                 PUT keys/NS/h 8

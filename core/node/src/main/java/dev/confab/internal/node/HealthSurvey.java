@@ -5,6 +5,9 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.transport.ConnectionFailures;
+import dev.confab.internal.usage.KnownClient;
+import dev.confab.internal.usage.Question;
+import dev.confab.internal.usage.Rejections;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterSurvey;
 import dev.confab.runtime.ClusterReport;
@@ -86,6 +89,31 @@ final class HealthSurvey {
 
     private static String name(MemberView node) {
         return node.member().id().name();
+    }
+
+    /** The part of the health that clients report too. */
+    record WhatIsRejected() implements Question<Rejections> {
+
+        @Override
+        public String subject() {
+            return SUBJECT;
+        }
+
+        @Override
+        public Rejections ofNode(byte[] answer) {
+            NodeReport report = HealthAnswer.decode("", answer).report();
+            return Rejections.of(report.rejectedValues(), report.rejectedValueCount());
+        }
+
+        @Override
+        public Optional<Rejections> ofClient(KnownClient client) {
+            return Optional.of(Rejections.of(client));
+        }
+
+        @Override
+        public int attempts() {
+            return 2;
+        }
     }
 
     private final class Inspection {

@@ -33,7 +33,7 @@ import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.codec.Sha256;
 import dev.confab.internal.text.Log;
-import dev.confab.internal.usage.ClientSurvey;
+import dev.confab.internal.usage.Applications;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterAdmin;
 import dev.confab.internal.voters.VoterLifecycle;
@@ -111,9 +111,9 @@ public final class Node extends Instance {
         this.readiness = network.readiness;
         this.context = network.context(
                 clock, threads, local, !isObserver && !options.nodeMetadata().isAgent());
-        ClientSurvey clients = new ClientSurvey(context, network.survey, System::nanoTime);
-        this.rollouts =
-                new NodeRollouts(context, reads, clients, () -> voting.join().isVoting(), System::nanoTime);
+        Applications applications = new Applications(context, network.survey, System::nanoTime);
+        this.rollouts = new NodeRollouts(
+                context, reads, applications, () -> voting.join().isVoting(), System::nanoTime);
         this.writing = new Writing(context, reads, random, this::allShown);
         this.agreement = new Agreement(context, local, network, random);
         voting.complete(agreement.lifecycle);
@@ -154,10 +154,10 @@ public final class Node extends Instance {
                 context, network.survey, rejectingNodes, () -> answers.get().withNotes(api.notes()));
         SetupSurvey setup = new SetupSurvey(
                 context,
-                clients.nodes(),
+                applications,
                 reads.beans(),
                 () -> agreement.backups.problem().isPresent());
-        this.surveys = new Surveys(context, reads, network.survey, clients, rollouts, health, setup);
+        this.surveys = new Surveys(context, reads, network.survey, applications, rollouts, health, setup);
         this.overrideLog = new OverrideLog(reads, readiness, threads.checks());
         this.warmUp = WarmUp.of(options, local.replica(), nodeHealth::connection);
         this.parts = List.of(
@@ -171,7 +171,7 @@ public final class Node extends Instance {
                 agreement.protocol,
                 agreement.leaderTasks,
                 rollouts,
-                new RolloutDriver(context, agreement.protocol, clients, random, System::nanoTime),
+                new RolloutDriver(context, agreement.protocol, applications, random, System::nanoTime),
                 network.survey,
                 warmUp,
                 writing.sender);

@@ -21,7 +21,7 @@ public final class RecentReports {
 
     static final Duration KEPT = Duration.ofSeconds(5);
 
-    private static final Duration WAIT_MAX = Duration.ofMillis(500);
+    static final Duration WAIT_MAX = Duration.ofMillis(500);
 
     private final Function<Consumer<NodeReport>, CompletableFuture<?>> survey;
     private final LongSupplier nanoTime;

@@ -1,23 +1,21 @@
 package dev.confab.internal.node;
 
-import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.transport.tls.NodeCertificates;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.BeanContainer;
-import dev.confab.internal.usage.MarkedSurvey;
+import dev.confab.internal.usage.Answers;
+import dev.confab.internal.usage.Applications;
+import dev.confab.internal.usage.KnownClient;
+import dev.confab.internal.usage.Question;
 import dev.confab.internal.voters.NodeContext;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Asks each node for the weaknesses of its setup, for the production checklist. Confined to the node loop. */
+/** Asks each application for the weaknesses of its setup, for the production checklist. Confined to the node loop. */
 public final class SetupSurvey {
 
     private static final String SUBJECT = "node.setup";
@@ -25,7 +23,7 @@ public final class SetupSurvey {
     private static final int NAME_BYTES_MAX = 64;
 
     private final NodeContext context;
-    private final MarkedSurvey survey;
+    private final Applications applications;
     private final BeanContainer beans;
     private final BooleanSupplier hasBackupProblem;
 
@@ -45,38 +43,32 @@ public final class SetupSurvey {
      * The answers.
      *
      * @param hasTls whether the asking node has TLS; if so, all have it, or they could not connect
-     * @param answers the names of each node's weaknesses, also those that only a later release knows
-     * @param outdated the nodes whose release does not know the question
+     * @param answers the names of each application's weaknesses, also those that only a later release knows
      */
-    public record Result(
-            boolean hasTls, Map<String, List<String>> answers, List<String> outdated, List<String> silent) {
+    public record Result(boolean hasTls, Answers<List<String>> answers) {
 
         public List<String> having(Weakness weakness) {
-            return answers.entrySet().stream()
-                    .filter(answer -> answer.getValue().contains(weakness.name()))
-                    .map(Map.Entry::getKey)
-                    .toList();
+            return answers.names(names -> names.contains(weakness.name()));
         }
     }
 
     /** Also answers other nodes. */
-    SetupSurvey(NodeContext context, MarkedSurvey survey, BeanContainer beans, BooleanSupplier hasBackupProblem) {
+    SetupSurvey(NodeContext context, Applications applications, BeanContainer beans, BooleanSupplier hasBackupProblem) {
         this.context = context;
-        this.survey = survey;
+        this.applications = applications;
         this.beans = beans;
         this.hasBackupProblem = hasBackupProblem;
-        survey.answer(
-                SUBJECT,
-                question -> CompletableFuture.supplyAsync(
-                        this::answer, context.threads().checks()));
+        applications
+                .nodes()
+                .answer(
+                        SUBJECT,
+                        question -> CompletableFuture.supplyAsync(
+                                this::answer, context.threads().checks()));
     }
 
-    /** Silent nodes are asked twice: the first question may have spent its time on opening the connection. */
     CompletableFuture<Result> ask() {
-        Round round = new Round();
-        return round.askSilent()
-                .thenComposeAsync(done -> round.askSilent(), context.threads().loop())
-                .thenApplyAsync(done -> round.result(), context.threads().loop());
+        boolean hasTls = context.transport().certificates().isPresent();
+        return applications.ask(new WhichWeaknesses()).thenApply(answers -> new Result(hasTls, answers));
     }
 
     /** Thread-safe. */
@@ -105,38 +97,29 @@ public final class SetupSurvey {
         };
     }
 
-    private static String name(MemberView node) {
-        return node.member().id().name();
-    }
+    /** A client has no certificate, vote or backups, so only one weakness applies to it. */
+    private record WhichWeaknesses() implements Question<List<String>> {
 
-    private final class Round {
-
-        private final List<MemberView> nodes = context.gossip().applications();
-        private final Map<String, List<String>> answers = new TreeMap<>();
-        private final SortedSet<String> outdated = new TreeSet<>();
-
-        CompletableFuture<Void> askSilent() {
-            return survey.ask(silent(), SUBJECT, new byte[0], (node, answer) -> {
-                        WireReader reader = WireReader.of(answer);
-                        answers.put(node.name(), reader.readList(NAMES_MAX, () -> reader.readString(NAME_BYTES_MAX)));
-                    })
-                    .thenAcceptAsync(
-                            old -> old.forEach(node -> outdated.add(node.name())),
-                            context.threads().loop());
+        @Override
+        public String subject() {
+            return SUBJECT;
         }
 
-        Result result() {
-            return new Result(
-                    context.transport().certificates().isPresent(),
-                    answers,
-                    List.copyOf(outdated),
-                    silent().stream().map(SetupSurvey::name).sorted().toList());
+        @Override
+        public List<String> ofNode(byte[] answer) {
+            WireReader reader = WireReader.of(answer);
+            return reader.readList(NAMES_MAX, () -> reader.readString(NAME_BYTES_MAX));
         }
 
-        private List<MemberView> silent() {
-            return nodes.stream()
-                    .filter(node -> !answers.containsKey(name(node)) && !outdated.contains(name(node)))
-                    .toList();
+        @Override
+        public Optional<List<String>> ofClient(KnownClient client) {
+            return Optional.of(
+                    client.summary().runsExpressions() ? List.of(Weakness.RUNS_EXPRESSIONS.name()) : List.of());
+        }
+
+        @Override
+        public int attempts() {
+            return 2;
         }
     }
 }

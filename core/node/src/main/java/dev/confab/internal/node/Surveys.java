@@ -1,17 +1,21 @@
 package dev.confab.internal.node;
 
 import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.rollout.Forecast;
 import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.usage.AdoptionSurvey;
+import dev.confab.internal.usage.Answers;
+import dev.confab.internal.usage.Applications;
+import dev.confab.internal.usage.ClientCount;
 import dev.confab.internal.usage.ClientReports;
-import dev.confab.internal.usage.ClientSurvey;
 import dev.confab.internal.usage.HidingSurvey;
 import dev.confab.internal.usage.KnownClient;
 import dev.confab.internal.usage.LayerSurvey;
+import dev.confab.internal.usage.Rejections;
 import dev.confab.internal.usage.RestartSurvey;
 import dev.confab.internal.usage.UsageSurvey;
 import dev.confab.internal.voters.NodeContext;
@@ -39,8 +43,9 @@ public final class Surveys {
     static final int SURVEYS_MAX = 100;
 
     private final Executor loop;
+    private final Executor checks;
     private final NodeRollouts rollouts;
-    private final ClientSurvey clients;
+    private final Applications applications;
     private final AdoptionSurvey adoption;
     private final UsageSurvey usage;
     private final LayerSurvey layers;
@@ -51,29 +56,34 @@ public final class Surveys {
     private final SetupSurvey setup;
     private final CopySurvey copies;
     private final RecentReports recentReports;
+    private final RecentClients recentClients;
     private final PendingFutures pending = new PendingFutures();
 
     Surveys(
             NodeContext context,
             ReadPath reads,
             Survey survey,
-            ClientSurvey clients,
+            Applications applications,
             NodeRollouts rollouts,
             HealthSurvey health,
             SetupSurvey setup) {
         this.loop = context.threads().loop();
+        this.checks = context.threads().checks();
         this.rollouts = rollouts;
-        this.clients = clients;
-        this.adoption = new AdoptionSurvey(context, reads, clients, rollouts::hasTold);
-        this.usage = new UsageSurvey(context, reads, clients);
-        this.layers = new LayerSurvey(context, reads, clients);
-        this.restarts = new RestartSurvey(context, reads.beans(), clients.nodes());
-        this.hiding = new HidingSurvey(context, reads, clients);
-        this.sealing = new SealingSurvey(context.gossip(), survey, reads.keyring());
+        this.applications = applications;
+        this.adoption = new AdoptionSurvey(context, reads, applications, rollouts::hasTold);
+        this.usage = new UsageSurvey(context, reads, applications);
+        this.layers = new LayerSurvey(context, reads, applications);
+        this.restarts = new RestartSurvey(context, reads.beans(), applications);
+        this.hiding = new HidingSurvey(context, reads, applications);
+        this.sealing = new SealingSurvey(context.gossip(), survey, applications, reads.keyring());
         this.health = health;
         this.setup = setup;
         this.copies = new CopySurvey(context, survey);
         this.recentReports = new RecentReports(onReport -> onLoop(() -> health.askReports(onReport)), System::nanoTime);
+        this.recentClients = new RecentClients(
+                () -> restarts(client -> true).thenApply(answers -> ClientCount.of(answers.clients())),
+                System::nanoTime);
     }
 
     public CompletableFuture<Adoption> awaitApplied(long revision, double share, Duration atMost) {
@@ -89,24 +99,33 @@ public final class Surveys {
     }
 
     public CompletableFuture<PendingRestarts> pendingRestarts() {
-        return onLoop(restarts::ask);
+        return onLoop(() -> restarts.ask(client -> true).thenApplyAsync(RestartSurvey::listed, checks));
     }
 
-    /** All clients. Call it after {@link #pendingRestarts}, {@link #setup} or {@link #awaitApplied}, whose answers show which nodes have any. */
-    public CompletableFuture<ClientSurvey.Result> clients() {
-        return onLoop(() -> clients.ask(ClientSurvey.ALL, ClientSurvey.Detail.SUMMARY));
+    /** Takes a test that selects the clients. */
+    public CompletableFuture<Answers<List<PendingRestart>>> restarts(Predicate<KnownClient> isWanted) {
+        return onLoop(() -> restarts.ask(isWanted));
+    }
+
+    public CompletableFuture<Answers<Rejections>> rejections() {
+        return onLoop(() -> applications.ask(new HealthSurvey.WhatIsRejected()));
+    }
+
+    /** Completes within half a second, with a count that may be some seconds old. */
+    public CompletableFuture<ClientCount> clientCount() {
+        return recentClients.count();
     }
 
     /** The reports that clients have sent to this node. */
     public ClientReports clientReports() {
-        return clients.reports();
+        return applications.reports();
     }
 
     /** Takes keys by their namespaces, and a test that selects the clients. */
     public CompletableFuture<HidingSurvey.Result> hiddenKeys(
             Map<String, ? extends Collection<String>> keys, Predicate<KnownClient> isWanted) {
         if (keys.isEmpty()) {
-            return CompletableFuture.completedFuture(new HidingSurvey.Result(List.of(), List.of()));
+            return CompletableFuture.completedFuture(new HidingSurvey.Result(List.of(), List.of(), List.of()));
         }
         List<HidingSurvey.Keys> asked = HidingSurvey.examined(keys);
         return onLoop(() -> hiding.ask(asked, isWanted));

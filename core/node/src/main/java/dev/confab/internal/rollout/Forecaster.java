@@ -9,7 +9,7 @@ import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.state.rollout.RolloutProgress;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.text.NameList;
-import dev.confab.internal.usage.ClientSurvey;
+import dev.confab.internal.usage.Clients;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
 import java.time.Instant;
@@ -36,7 +36,7 @@ final class Forecaster {
     private final List<String> warnings = new ArrayList<>();
     private String leftOutForKey = "";
 
-    Forecaster(Command.StartRollout start, RolloutKeys keys, RolloutAccess access, ClientSurvey.Result found) {
+    Forecaster(Command.StartRollout start, RolloutKeys keys, RolloutAccess access, Clients found) {
         this.clients = new ClientReaders(keys, found);
         this.plan = start.plan();
         this.isPaused = start.isPaused();

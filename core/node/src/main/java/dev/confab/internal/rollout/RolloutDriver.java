@@ -23,7 +23,8 @@ import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.text.Log;
-import dev.confab.internal.usage.ClientSurvey;
+import dev.confab.internal.usage.Applications;
+import dev.confab.internal.usage.Question;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.voters.VoterProtocol;
 import dev.confab.internal.write.BatchFactory;
@@ -64,7 +65,7 @@ public final class RolloutDriver implements Steppable {
 
     private final NodeContext context;
     private final VoterProtocol voters;
-    private final ClientSurvey clients;
+    private final Applications applications;
     private final Random random;
     private final LongSupplier nanoTime;
     private final Map<String, RolloutJudge> judges = new LinkedHashMap<>();
@@ -75,10 +76,14 @@ public final class RolloutDriver implements Steppable {
     private long nextRoundNanos;
 
     public RolloutDriver(
-            NodeContext context, VoterProtocol voters, ClientSurvey clients, Random random, LongSupplier nanoTime) {
+            NodeContext context,
+            VoterProtocol voters,
+            Applications applications,
+            Random random,
+            LongSupplier nanoTime) {
         this.context = context;
         this.voters = voters;
-        this.clients = clients;
+        this.applications = applications;
         this.random = random;
         this.nanoTime = nanoTime;
         voters.withdrawCandidatesBy(this::withdraw);
@@ -159,7 +164,7 @@ public final class RolloutDriver implements Steppable {
                 .filter(node -> judges.values().stream().anyMatch(judge -> isNeeded.test(judge, node.member())))
                 .toList();
         nextRoundNanos = nanoTime.getAsLong() + Math.max(ROUND_NANOS, asked.size() * NANOS_PER_NODE);
-        answers = Reports.ask(clients.nodes(), asked)
+        answers = Reports.ask(applications.nodes(), asked)
                 .thenCompose(reports -> askClients().thenApply(done -> reports));
         return answers;
     }
@@ -170,7 +175,8 @@ public final class RolloutDriver implements Steppable {
                 .collect(Collectors.toSet());
         return namespaces.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : clients.ask(namespaces, ClientSurvey.Detail.WITH_KEYS)
+                : applications
+                        .clients(namespaces, Question.Detail.WITH_KEYS)
                         .thenAccept(found -> judges.values().forEach(judge -> judge.onClients(found)));
     }
 

@@ -9,7 +9,7 @@ import dev.confab.internal.state.rollout.RolloutAction;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.text.NameList;
 import dev.confab.internal.text.ReleasedText;
-import dev.confab.internal.usage.ClientSurvey;
+import dev.confab.internal.usage.Clients;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
@@ -47,7 +47,7 @@ final class RolloutJudge {
         this.rollout = rollout;
         this.keys = keys;
         this.readers = new Readers(rollout, keys);
-        this.clients = new ClientReaders(keys, ClientSurvey.Result.NONE);
+        this.clients = new ClientReaders(keys, Clients.NONE);
         this.fleet = new Fleet(rollout);
     }
 
@@ -117,7 +117,7 @@ final class RolloutJudge {
         return isDue && !readers.unread().isEmpty() ? keys.byNamespace().keySet() : Set.of();
     }
 
-    void onClients(ClientSurvey.Result found) {
+    void onClients(Clients found) {
         clients = new ClientReaders(keys, found);
     }
 

@@ -33,14 +33,14 @@ public final class AdoptionSurvey {
     private final NodeContext context;
     private final ReadPath reads;
     private final MarkedSurvey survey;
-    private final ClientSurvey clients;
+    private final Applications applications;
 
     /** Also answers other nodes. The predicate says, on the loop, whether settings and listeners have all up to a revision. */
-    public AdoptionSurvey(NodeContext context, ReadPath reads, ClientSurvey clients, LongPredicate hasTold) {
+    public AdoptionSurvey(NodeContext context, ReadPath reads, Applications applications, LongPredicate hasTold) {
         this.context = context;
         this.reads = reads;
-        this.survey = clients.nodes();
-        this.clients = clients;
+        this.survey = applications.nodes();
+        this.applications = applications;
         survey.answer(SUBJECT, question -> {
             long epoch = question.readVarLong();
             long revision = question.readVarLong();
@@ -88,13 +88,13 @@ public final class AdoptionSurvey {
         private final List<String> applied = new ArrayList<>();
         private final SortedMap<String, String> rejecting = new TreeMap<>();
         private final CompletableFuture<Adoption> done = new CompletableFuture<>();
-        private final long beginNanos = clients.nanoTime();
+        private final long beginNanos = applications.nanoTime();
         private ClientAdoption ofClients;
 
         Wait(long revision, double share) {
             this.revision = revision;
             this.share = share;
-            this.ofClients = new ClientAdoption(context.replica(), revision, ClientSurvey.Result.NONE);
+            this.ofClients = new ClientAdoption(context.replica(), revision, Clients.NONE);
             context.gossip()
                     .applications()
                     .forEach(node -> awaited.add(node.member().id()));
@@ -141,12 +141,14 @@ public final class AdoptionSurvey {
         /** Completes with whether the wait for the clients can end. */
         private CompletableFuture<Boolean> askClients(boolean isFirst) {
             if (isFirst) { // for a timeout before the answers come
-                ofClients = new ClientAdoption(context.replica(), revision, clients.unanswered());
+                ofClients = new ClientAdoption(context.replica(), revision, applications.unanswered());
             }
-            return clients.ask(ClientSurvey.ALL, ClientSurvey.Detail.SUMMARY).thenApply(found -> {
-                ofClients = new ClientAdoption(context.replica(), revision, found);
-                return ofClients.isSettled(share, Duration.ofNanos(clients.nanoTime() - beginNanos));
-            });
+            return applications
+                    .clients(Question.ALL_NAMESPACES, Question.Detail.SUMMARY)
+                    .thenApply(found -> {
+                        ofClients = new ClientAdoption(context.replica(), revision, found);
+                        return ofClients.isSettled(share, Duration.ofNanos(applications.nanoTime() - beginNanos));
+                    });
         }
 
         private void onAnswer(PeerId node, byte[] answer) {

@@ -38,15 +38,15 @@ final class ClientAdoption {
     private final List<String> silent = new ArrayList<>();
     private int expected; // the silent ones that may still report
 
-    ClientAdoption(Replica replica, long revision, ClientSurvey.Result found) {
+    ClientAdoption(Replica replica, long revision, Clients found) {
         this.revision = revision;
         this.state = replica.state();
         this.position = Tokens.of(state);
-        if (!found.clients().isEmpty()) {
+        if (!found.all().isEmpty()) {
             replica.commit(revision)
                     .ifPresent(recent -> recent.commit().changes().forEach(this::addChange));
         }
-        found.clients().stream().filter(this::isTouched).forEach(this::add);
+        found.all().stream().filter(this::isTouched).forEach(this::add);
         found.silentNodes().forEach(node -> silent.add("the clients of " + node));
         expected += found.silentNodes().size();
     }

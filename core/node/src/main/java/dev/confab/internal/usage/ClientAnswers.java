@@ -4,7 +4,7 @@ import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.usage.ClientReports.Held;
-import dev.confab.internal.usage.ClientSurvey.Detail;
+import dev.confab.internal.usage.Question.Detail;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -20,10 +20,16 @@ public final class ClientKeys {
 
     private final List<KeyReads> byLayer;
     private final Finding hiding;
+    private final boolean isComplete;
 
     ClientKeys(List<KeyReads> byLayer, Finding hiding) {
+        this(byLayer, hiding, true);
+    }
+
+    private ClientKeys(List<KeyReads> byLayer, Finding hiding, boolean isComplete) {
         this.byLayer = byLayer;
         this.hiding = hiding;
+        this.isComplete = isComplete;
     }
 
     /** Returns them encoded. If they exceed that size, they say that the client reads all keys and hides none. Not on the node loop. */
@@ -36,12 +42,17 @@ public final class ClientKeys {
         ByteBuffer whole = new ClientKeys(byLayer, HidingSurvey.find(reads, HidingSurvey.examined(stored))).encode();
         return whole.capacity() <= bytesMax
                 ? whole
-                : new ClientKeys(Collections.nCopies(layers.size(), KeyReads.ALL), NONE.hiding).encode();
+                : new ClientKeys(Collections.nCopies(layers.size(), KeyReads.ALL), NONE.hiding, false).encode();
     }
 
     /** @param layer its index in the client's list; negative for another namespace */
     KeyReads reads(int layer) {
         return layer >= 0 && layer < byLayer.size() ? byLayer.get(layer) : KeyReads.NONE;
+    }
+
+    /** False if they exceeded their size. A client of 0.8.0 does not say so. */
+    boolean isComplete() {
+        return isComplete;
     }
 
     List<HiddenKey> hidden() {
@@ -56,6 +67,7 @@ public final class ClientKeys {
         return ByteBuffer.wrap(WireWriter.create()
                 .writeList(byLayer, (writer, layer) -> writer.writeBytes(layer.encode()))
                 .writeBytes(HidingSurvey.encode(hiding))
+                .writeBoolean(isComplete)
                 .toBytes());
     }
 
@@ -65,6 +77,7 @@ public final class ClientKeys {
         int max = bytes.capacity();
         return new ClientKeys(
                 reader.readList(LayerList.NAMES_MAX, () -> KeyReads.decode(reader.readBytes(max))),
-                HidingSurvey.decode(reader.readBytes(max)));
+                HidingSurvey.decode(reader.readBytes(max)),
+                reader.remaining() == 0 || reader.readBoolean());
     }
 }

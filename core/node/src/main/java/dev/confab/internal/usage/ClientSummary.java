@@ -6,34 +6,44 @@ import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.seal.Keyring;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
- * The part of a {@link ClientReport} that every survey needs. Immutable.
+ * The part of a {@link ClientReport} that every survey needs. New fields go at the end, which older nodes skip and pass on. Immutable.
  *
  * @param application its label of that name; empty without one
  * @param layers highest first. Nothing in a report counts for another namespace
  * @param rejected the newest first
  * @param runsExpressions whether it is a Spring application without {@code exact-values}
+ * @param release empty for a client of 0.8.0; {@code unknown} if its classes were repackaged
+ * @param sealKeys its private keys for its layers; absent for a client of 0.8.0, or if it has too many
  */
 public record ClientSummary(
         String application,
         List<String> layers,
         List<RejectedRevision> rejected,
         List<PendingRestart> restarts,
-        boolean runsExpressions) {
+        boolean runsExpressions,
+        String release,
+        Optional<List<Keyring.Held>> sealKeys) {
 
     private static final int RESTARTS_MAX = 50;
+    private static final int SEAL_KEYS_MAX = 100;
 
     /** Not on the node loop. */
     public static ClientSummary of(ReadPath reads, NodeMetadata metadata, List<String> layers) {
         return new ClientSummary(
-                metadata.labels().getOrDefault(UsageSurvey.APPLICATION_LABEL, ""),
+                metadata.labels().getOrDefault(Application.LABEL, ""),
                 layers,
                 RejectedRevision.all(reads, layers),
                 reads.beans().pendingRestarts().stream().limit(RESTARTS_MAX).toList(),
-                reads.beans().runsExpressions());
+                reads.beans().runsExpressions(),
+                Objects.requireNonNullElse(ClientSummary.class.getPackage().getImplementationVersion(), "unknown"),
+                Optional.of(reads.keyring().onlyFor(layers).held()).filter(keys -> keys.size() <= SEAL_KEYS_MAX));
     }
 
     public ByteBuffer encode() {
@@ -47,6 +57,11 @@ public record ClientSummary(
                                 .writeString(RejectedRevision.cut(one.key()))
                                 .writeString(RejectedRevision.cut(one.bean())))
                 .writeBoolean(runsExpressions)
+                .writeString(RejectedRevision.cut(release))
+                .writeBoolean(sealKeys.isPresent())
+                .writeList(
+                        sealKeys.orElse(List.of()),
+                        (writer, key) -> writer.writeString(key.prefix()).writeString(key.keyId()))
                 .toBytes());
     }
 
@@ -68,6 +83,15 @@ public record ClientSummary(
                 restarts.stream()
                         .filter(one -> layers.contains(one.namespace()))
                         .toList(),
-                reader.readBoolean());
+                reader.readBoolean(),
+                reader.remaining() > 0 ? reader.readString(max) : "",
+                reader.remaining() > 0 ? readSealKeys(reader, max) : Optional.empty());
+    }
+
+    private static Optional<List<Keyring.Held>> readSealKeys(WireReader reader, int max) {
+        boolean isKnown = reader.readBoolean();
+        List<Keyring.Held> keys =
+                reader.readList(SEAL_KEYS_MAX, () -> new Keyring.Held(reader.readString(max), reader.readString(max)));
+        return isKnown ? Optional.of(keys) : Optional.empty();
     }
 }

@@ -1,18 +1,16 @@
 package dev.confab.internal.usage;
 
-import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.replica.Hider;
 import dev.confab.internal.voters.NodeContext;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -29,8 +27,7 @@ public final class HidingSurvey {
     private static final String SUBJECT = "keys.hidden";
 
     private final NodeContext context;
-    private final MarkedSurvey survey;
-    private final ClientSurvey clients;
+    private final Applications applications;
 
     public record HiddenKey(String namespace, String key, Hider by) {}
 
@@ -41,15 +38,19 @@ public final class HidingSurvey {
      */
     public record Finding(List<HiddenKey> keys, List<HiddenKey> overSealed, Set<String> nodes) {}
 
-    /** The answers, and the sorted names of the nodes whose release does not know the question. */
-    public record Result(List<Finding> findings, List<String> outdated) {}
+    /**
+     * The answers.
+     *
+     * @param outdated the nodes whose release does not know the question
+     * @param unchecked all that gave no answer, also those
+     */
+    public record Result(List<Finding> findings, List<String> outdated, List<String> unchecked) {}
 
     /** Also answers other nodes. */
-    public HidingSurvey(NodeContext context, ReadPath reads, ClientSurvey clients) {
+    public HidingSurvey(NodeContext context, ReadPath reads, Applications applications) {
         this.context = context;
-        this.survey = clients.nodes();
-        this.clients = clients;
-        survey.answer(SUBJECT, question -> {
+        this.applications = applications;
+        applications.nodes().answer(SUBJECT, question -> {
             int max = question.remaining();
             List<Keys> asked = question.readList(max, () -> Keys.read(question, max));
             return CompletableFuture.supplyAsync(
@@ -96,45 +97,69 @@ public final class HidingSurvey {
                 .toBytes();
     }
 
-    /** Leaves out the nodes that do not answer, and the clients that are not wanted. */
+    /** Leaves out the clients that are not wanted. */
     public CompletableFuture<Result> ask(List<Keys> asked, Predicate<KnownClient> isWanted) {
-        Map<ByteBuffer, Finding> byAnswer = new HashMap<>();
-        return survey.ask(
-                        context.gossip().applications(),
-                        SUBJECT,
-                        question(asked),
-                        (node, answer) -> byAnswer.computeIfAbsent(ByteBuffer.wrap(answer), first -> decode(answer))
-                                .nodes()
-                                .add(node.name()))
-                .thenCompose(outdated -> askClients(asked, isWanted)
-                        .thenApply(ofClients -> new Result(
-                                Stream.concat(byAnswer.values().stream(), ofClients.stream())
-                                        .toList(),
-                                outdated.stream().map(PeerId::name).sorted().toList())));
+        return applications
+                .ask(new WhatIsHidden(asked, isWanted))
+                .thenApplyAsync(HidingSurvey::result, context.threads().checks());
     }
 
-    private CompletableFuture<Collection<Finding>> askClients(List<Keys> asked, Predicate<KnownClient> isWanted) {
-        return clients.ask(asked.stream().map(Keys::namespace).toList(), ClientSurvey.Detail.WITH_KEYS)
-                .thenApplyAsync(
-                        found -> findings(
-                                found.living().stream().filter(isWanted).toList(), asked),
-                        context.threads().checks());
+    private static Result result(Answers<Finding> answers) {
+        List<Finding> findings = answers.groups().stream()
+                .map(group -> new Finding(group.answer().keys(), group.answer().overSealed(), group.names()))
+                .toList();
+        return new Result(findings, answers.missing(Answers.Gap.OUTDATED), answers.missing());
     }
 
     /** A client reports on all its stored keys. Its finding has those that were asked about. */
-    private static Collection<Finding> findings(List<KnownClient> clients, List<Keys> asked) {
-        Map<String, Set<String>> names = new HashMap<>();
-        asked.forEach(keys -> names.put(keys.namespace(), new HashSet<>(keys.names())));
-        Predicate<HiddenKey> isAsked =
-                one -> names.getOrDefault(one.namespace(), Set.of()).contains(one.key());
-        return KnownClient.alike(clients).stream()
-                .map(group -> new Finding(
-                        group.get(0).hidden(isAsked),
-                        group.get(0).overSealed(isAsked),
-                        group.stream()
-                                .map(client -> client.name() + KnownClient.SUFFIX)
-                                .collect(Collectors.toSet())))
-                .toList();
+    private record WhatIsHidden(List<Keys> asked, Predicate<KnownClient> isWanted) implements Question<Finding> {
+
+        @Override
+        public String subject() {
+            return SUBJECT;
+        }
+
+        @Override
+        public byte[] payload() {
+            return question(asked);
+        }
+
+        @Override
+        public Finding ofNode(byte[] answer) {
+            return decode(answer);
+        }
+
+        @Override
+        public Optional<Finding> ofClient(KnownClient client) {
+            Map<String, Set<String>> names = new HashMap<>();
+            Predicate<HiddenKey> isAsked =
+                    one -> names.computeIfAbsent(one.namespace(), this::askedIn).contains(one.key());
+            return client.keys().isComplete()
+                    ? Optional.of(new Finding(client.hidden(isAsked), client.overSealed(isAsked), Set.of()))
+                    : Optional.empty();
+        }
+
+        private Set<String> askedIn(String namespace) {
+            return asked.stream()
+                    .filter(keys -> keys.namespace().equals(namespace))
+                    .flatMap(keys -> keys.names().stream())
+                    .collect(Collectors.toSet());
+        }
+
+        @Override
+        public Collection<String> namespaces() {
+            return asked.stream().map(Keys::namespace).toList();
+        }
+
+        @Override
+        public Question.Detail detail() {
+            return Question.Detail.WITH_KEYS;
+        }
+
+        @Override
+        public boolean concerns(KnownClient client) {
+            return isWanted.test(client);
+        }
     }
 
     /** Sorted, so that nodes which hide the same give the same bytes. */
@@ -167,7 +192,7 @@ public final class HidingSurvey {
 
     static Finding decode(byte[] answer) {
         WireReader reader = WireReader.of(answer);
-        return new Finding(readKeys(reader, answer.length), readKeys(reader, answer.length), new HashSet<>());
+        return new Finding(readKeys(reader, answer.length), readKeys(reader, answer.length), Set.of());
     }
 
     private static List<HiddenKey> readKeys(WireReader reader, int max) {

@@ -2,7 +2,6 @@ package dev.confab.internal.usage;
 
 import dev.confab.internal.usage.HidingSurvey.HiddenKey;
 import dev.confab.model.Token;
-import dev.confab.rollout.PendingRestarts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -45,12 +44,6 @@ public record KnownClient(
         return summary.application().isEmpty() ? name : summary.application();
     }
 
-    public List<PendingRestarts.Key> restarts() {
-        return summary.restarts().stream()
-                .map(one -> new PendingRestarts.Key(name + SUFFIX, one.namespace(), one.key(), one.bean()))
-                .toList();
-    }
-
     /** Returns a test of whether a change of a key in that namespace reaches a setting, a bean, or a listener that names it. */
     public Predicate<String> reads(String namespace) {
         Set<String> hidden = new HashSet<>();
@@ -59,11 +52,11 @@ public record KnownClient(
         return key -> reads.binds(key) && !hidden.contains(key);
     }
 
-    /** Groups the clients that have reported the same on the same layers, so that each group is examined once. */
+    /** Groups the clients that have reported the same, so that each group is examined once. */
     public static Collection<List<KnownClient>> alike(List<KnownClient> clients) {
         return clients.stream()
                 .collect(Collectors.groupingBy(
-                        client -> List.of(client.keys, client.layers()), LinkedHashMap::new, Collectors.toList()))
+                        client -> List.of(client.keys, client.summary), LinkedHashMap::new, Collectors.toList()))
                 .values();
     }
 

@@ -1,21 +1,20 @@
 package dev.confab.internal.usage;
 
-import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.voters.NodeContext;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Finds out which layers the running applications of a namespace have, by one question to each node. Confined to the node loop. */
@@ -27,8 +26,7 @@ public final class LayerSurvey {
     private static final String SUBJECT = "namespace.layers";
 
     private final NodeContext context;
-    private final MarkedSurvey survey;
-    private final ClientSurvey clients;
+    private final Applications applications;
 
     /** Whose lists are wanted: those of the namespace's own applications, or also of those below it. */
     public enum Scope {
@@ -46,11 +44,10 @@ public final class LayerSurvey {
     public record Result(Map<List<String>, Set<String>> applications, int silent, int older) {}
 
     /** Also answers other nodes. */
-    public LayerSurvey(NodeContext context, ReadPath reads, ClientSurvey clients) {
+    public LayerSurvey(NodeContext context, ReadPath reads, Applications applications) {
         this.context = context;
-        this.survey = clients.nodes();
-        this.clients = clients;
-        survey.answer(SUBJECT, question -> {
+        this.applications = applications;
+        applications.nodes().answer(SUBJECT, question -> {
             String namespace = question.readString(question.remaining());
             Scope scope = question.readBoolean() ? Scope.OWN_AND_BELOW : Scope.OWN;
             return CompletableFuture.supplyAsync(
@@ -60,28 +57,50 @@ public final class LayerSurvey {
     }
 
     public CompletableFuture<Result> ask(String namespace, Scope scope) {
-        List<MemberView> nodes = context.gossip().applications();
-        Map<PeerId, String> unanswered = new HashMap<>();
-        nodes.forEach(node -> unanswered.put(node.member().id(), UsageSurvey.application(node.member())));
-        Map<List<String>, Set<String>> applications = new HashMap<>();
-        byte[] question = WireWriter.create()
-                .writeString(namespace)
-                .writeBoolean(scope == Scope.OWN_AND_BELOW)
-                .toBytes();
-        BiConsumer<String, List<List<String>>> add = (application, lists) -> lists.forEach(list ->
-                applications.computeIfAbsent(list, first -> new HashSet<>()).add(application));
-        return survey.ask(nodes, SUBJECT, question, (node, answer) -> {
-                    List<List<String>> lists = decode(answer);
-                    add.accept(unanswered.remove(node), lists);
-                })
-                .thenCompose(older -> clients.ask(Set.of(namespace), ClientSurvey.Detail.SUMMARY)
-                        .thenApply(found -> {
-                            for (KnownClient client : found.living()) {
-                                Layers view = new Layers(List.of(), client.layers());
-                                add.accept(client.application(), lists(List.of(view), namespace, scope));
-                            }
-                            return new Result(applications, unanswered.size() - older.size(), older.size());
-                        }));
+        return applications
+                .ask(new WhichLayers(namespace, scope))
+                .thenApplyAsync(LayerSurvey::result, context.threads().checks());
+    }
+
+    private static Result result(Answers<List<List<String>>> answers) {
+        Map<List<String>, Set<String>> labels = new HashMap<>();
+        answers.forEach((application, lists) -> lists.forEach(
+                list -> labels.computeIfAbsent(list, first -> new HashSet<>()).add(application.label())));
+        return new Result(
+                labels,
+                answers.missing(Answers.Gap.SILENT).size(),
+                answers.missing(Answers.Gap.OUTDATED).size());
+    }
+
+    private record WhichLayers(String namespace, Scope scope) implements Question<List<List<String>>> {
+
+        @Override
+        public String subject() {
+            return SUBJECT;
+        }
+
+        @Override
+        public byte[] payload() {
+            return WireWriter.create()
+                    .writeString(namespace)
+                    .writeBoolean(scope == Scope.OWN_AND_BELOW)
+                    .toBytes();
+        }
+
+        @Override
+        public List<List<String>> ofNode(byte[] answer) {
+            return decode(answer);
+        }
+
+        @Override
+        public Optional<List<List<String>>> ofClient(KnownClient client) {
+            return Optional.of(lists(List.of(new Layers(List.of(), client.layers())), namespace, scope));
+        }
+
+        @Override
+        public Collection<String> namespaces() {
+            return Set.of(namespace);
+        }
     }
 
     /**

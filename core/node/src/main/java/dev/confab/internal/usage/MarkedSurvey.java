@@ -26,6 +26,7 @@ public final class MarkedSurvey {
 
     private final Survey survey;
     private final ClientReports reports;
+    private final Set<String> subjects = new HashSet<>();
     private final Set<PeerId> marked = new HashSet<>();
 
     MarkedSurvey(Survey survey, ClientReports reports) {
@@ -35,7 +36,13 @@ public final class MarkedSurvey {
 
     /** See {@link Survey#answer}. */
     public void answer(String subject, Function<WireReader, CompletableFuture<byte[]>> answerer) {
+        subjects.add(subject);
         survey.answer(subject, question -> answerer.apply(question).thenApply(this::mark));
+    }
+
+    /** Whether the answers of that subject have marks. That must not change for a released subject: a missing mark means no reports. */
+    boolean marks(String subject) {
+        return subjects.contains(subject);
     }
 
     /** See {@link Survey#ask}. */
@@ -47,6 +54,9 @@ public final class MarkedSurvey {
     /** See {@link Survey#ask}. */
     public CompletableFuture<Set<PeerId>> ask(
             Collection<MemberView> nodes, String subject, byte[] question, Survey.AnswerHandler handler) {
+        if (!marks(subject)) {
+            return survey.ask(nodes, subject, question, handler);
+        }
         return survey.ask(nodes, subject, question, (node, certificate, answer) -> {
             boolean isMarked = answer.length > 0 && answer[answer.length - 1] == MARK;
             if (isMarked) {

@@ -61,7 +61,7 @@ public record RejectedRevision(long revision, String key, String reason) {
                 .toList();
     }
 
-    private static RejectedRevision of(long revision, Rejection rejection) {
+    static RejectedRevision of(long revision, Rejection rejection) {
         return new RejectedRevision(revision, rejection.key(), rejection.toString());
     }
 

@@ -1,7 +1,5 @@
 package dev.confab.internal.usage;
 
-import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.BeanContainer;
@@ -9,10 +7,10 @@ import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.rollout.PendingRestarts;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** Finds out which changed keys wait for a restart, by one question to each node. Confined to the node loop. */
 public final class RestartSurvey {
@@ -20,33 +18,55 @@ public final class RestartSurvey {
     /** How many a node names in its answer. */
     static final int KEYS_MAX = 1_000;
 
-    private static final String SUBJECT = "restarts.pending";
+    static final String SUBJECT = "restarts.pending";
 
-    private final NodeContext context;
-    private final MarkedSurvey survey;
+    private final Applications applications;
 
     /** Also answers other nodes. */
-    public RestartSurvey(NodeContext context, BeanContainer beans, MarkedSurvey survey) {
-        this.context = context;
-        this.survey = survey;
-        survey.answer(
-                SUBJECT,
-                question -> CompletableFuture.supplyAsync(
-                        () -> encode(beans.pendingRestarts()), context.threads().checks()));
+    public RestartSurvey(NodeContext context, BeanContainer beans, Applications applications) {
+        this.applications = applications;
+        applications
+                .nodes()
+                .answer(
+                        SUBJECT,
+                        question -> CompletableFuture.supplyAsync(
+                                () -> encode(beans.pendingRestarts()),
+                                context.threads().checks()));
     }
 
-    public CompletableFuture<PendingRestarts> ask() {
-        List<MemberView> nodes = context.gossip().applications();
-        Set<String> silent = new HashSet<>();
-        nodes.forEach(node -> silent.add(node.member().id().name()));
+    public CompletableFuture<Answers<List<PendingRestart>>> ask(Predicate<KnownClient> isWanted) {
+        return applications.ask(new WhatWaits(isWanted));
+    }
+
+    /** Lists each key of each application. Not on the node loop. */
+    public static PendingRestarts listed(Answers<List<PendingRestart>> answers) {
         List<PendingRestarts.Key> keys = new ArrayList<>();
-        return survey.ask(nodes, SUBJECT, new byte[0], (node, answer) -> {
-                    keys.addAll(decode(node, answer));
-                    silent.remove(node.name());
-                })
-                .thenApplyAsync(
-                        outdated -> new PendingRestarts(keys, List.copyOf(silent)),
-                        context.threads().checks());
+        answers.forEach((application, restarts) -> restarts.forEach(
+                one -> keys.add(new PendingRestarts.Key(application.name(), one.namespace(), one.key(), one.bean()))));
+        return new PendingRestarts(keys, answers.missing());
+    }
+
+    private record WhatWaits(Predicate<KnownClient> isWanted) implements Question<List<PendingRestart>> {
+
+        @Override
+        public String subject() {
+            return SUBJECT;
+        }
+
+        @Override
+        public List<PendingRestart> ofNode(byte[] answer) {
+            return decode(answer);
+        }
+
+        @Override
+        public Optional<List<PendingRestart>> ofClient(KnownClient client) {
+            return Optional.of(client.summary().restarts());
+        }
+
+        @Override
+        public boolean concerns(KnownClient client) {
+            return isWanted.test(client);
+        }
     }
 
     static byte[] encode(List<PendingRestart> all) {
@@ -57,12 +77,11 @@ public final class RestartSurvey {
         return writer.toBytes();
     }
 
-    static List<PendingRestarts.Key> decode(PeerId node, byte[] answer) {
+    static List<PendingRestart> decode(byte[] answer) {
         WireReader reader = WireReader.of(answer);
         int max = answer.length;
         return reader.readList(
                 KEYS_MAX,
-                () -> new PendingRestarts.Key(
-                        node.name(), reader.readString(max), reader.readString(max), reader.readString(max)));
+                () -> new PendingRestart(reader.readString(max), reader.readString(max), reader.readString(max)));
     }
 }

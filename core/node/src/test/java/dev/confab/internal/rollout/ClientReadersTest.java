@@ -2,7 +2,7 @@ package dev.confab.internal.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.confab.internal.usage.ClientSurvey;
+import dev.confab.internal.usage.Clients;
 import dev.confab.internal.usage.KnownClients;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
@@ -14,26 +14,30 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class ClientReadersTest {
 
-    private static final String ADVICE = "web-1; run one instance of that application as a node";
+    private static final String ADVICE = "run one instance of their application as a node";
 
     private final SimulatedRollout fleet =
             new SimulatedRollout(3, 0, Audience.nodes().label("application", "web"), Step.nodes(1));
 
     ClientReadersTest() {
         fleet.usualUse = SimulatedRollout.reads(0);
-        fleet.clients = new ClientSurvey.Result(List.of(KnownClients.readingAllOf("app", "web-1")), List.of());
+        fleet.clients = new Clients(List.of(KnownClients.readingAllOf("app", "web-1")), List.of());
     }
 
     @Test
-    void shouldNameTheClientsInTheForecast() {
+    void shouldNameNoClientInTheForecast() {
         assertThat(fleet.forecast())
-                .anySatisfy(line -> assertThat(line).contains("there are no nodes", "only clients read", ADVICE));
+                .anySatisfy(line -> assertThat(line).contains("there are no nodes", "only clients read", ADVICE))
+                .noneMatch(line -> line.contains("web-1"));
     }
 
     @Test
-    void shouldNameTheClientsWhenItPauses() {
+    void shouldNameNoClientInTheStoredNote() {
         fleet.run(31);
 
-        assertThat(fleet.summary()).startsWith("paused").contains("there are no nodes", "only clients read", ADVICE);
+        assertThat(fleet.summary())
+                .startsWith("paused")
+                .contains("there are no nodes", "only clients read", ADVICE)
+                .doesNotContain("web-1");
     }
 }

@@ -20,7 +20,7 @@ import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.state.seal.Seals;
-import dev.confab.internal.usage.ClientSurvey;
+import dev.confab.internal.usage.Clients;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
 import dev.confab.testing.TestSealKey;
@@ -66,7 +66,7 @@ final class SimulatedRollout {
     final Map<PeerId, Long> starts = new HashMap<>();
     BiFunction<PeerId, NodeReport.Finding, NodeReport.Finding> findings = (node, well) -> well;
     KeyUse usualUse = READS_BOTH;
-    ClientSurvey.Result clients = ClientSurvey.Result.NONE;
+    Clients clients = Clients.NONE;
     boolean hasLeader = true;
     int term = 1;
     long now = -100 * SECOND;

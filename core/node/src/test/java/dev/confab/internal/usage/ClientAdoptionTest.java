@@ -12,6 +12,7 @@ import dev.confab.rollout.Adoption;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Reports that must not count as applied. The asking node lacks the revision, so it touches every client. */
@@ -49,8 +50,9 @@ final class ClientAdoptionTest {
     private Adoption adoption(Token finished, Duration age, int laterRejections) {
         List<RejectedRevision> rejected =
                 Collections.nCopies(laterRejections, new RejectedRevision(later.revision(), "other", "no number"));
-        ClientSummary summary = new ClientSummary("", List.of("prod", "global"), rejected, List.of(), false);
+        ClientSummary summary =
+                new ClientSummary("", List.of("prod", "global"), rejected, List.of(), false, "", Optional.empty());
         KnownClient client = new KnownClient("web", "ann", age, finished, finished, summary, ClientKeys.NONE);
-        return new ClientAdoption(replica, REVISION, new ClientSurvey.Result(List.of(client), List.of())).result(1);
+        return new ClientAdoption(replica, REVISION, new Clients(List.of(client), List.of())).result(1);
     }
 }

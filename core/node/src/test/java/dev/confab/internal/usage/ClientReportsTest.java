@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -88,7 +89,7 @@ final class ClientReportsTest {
         first.put("ann", report("web", 0, 2));
         first.put("bob", report("mail", 0, 1));
 
-        assertThat(held).isBetween(5_000, 5_100);
+        assertThat(held).isBetween(4_900, 5_100);
         assertThat(first.all()).hasSize(held + 1);
     }
 
@@ -122,7 +123,9 @@ final class ClientReportsTest {
         ClientReport like = report("web", 0, 1);
         List<RejectedRevision> rejected =
                 Collections.nCopies(RejectedRevision.COUNT_MAX, new RejectedRevision(1, "a", "x".repeat(400)));
-        ByteBuffer summary = new ClientSummary("", List.of("prod", "global"), rejected, List.of(), false).encode();
+        ByteBuffer summary = new ClientSummary(
+                        "", List.of("prod", "global"), rejected, List.of(), false, "", Optional.empty())
+                .encode();
 
         assertThatThrownBy(() -> fill("ann", like.withParts(summary, like.keys())))
                 .isInstanceOf(BoundExceededException.class);
@@ -159,7 +162,13 @@ final class ClientReportsTest {
     @Test
     void shouldIgnoreWhatAClientSaysOfOtherNamespaces() {
         ClientSummary summary = new ClientSummary(
-                "", List.of("prod", "global"), List.of(), List.of(new PendingRestart("other", "a", "b")), false);
+                "",
+                List.of("prod", "global"),
+                List.of(),
+                List.of(new PendingRestart("other", "a", "b")),
+                false,
+                "",
+                Optional.empty());
 
         assertThat(ClientSummary.decode(summary.encode()).restarts()).isEmpty();
     }
@@ -178,7 +187,7 @@ final class ClientReportsTest {
 
     private List<KnownClient> clients() {
         return ClientAnswers.merge(Stream.of(first, second)
-                .map(node -> ClientAnswers.encode(node.all(), Set.of("prod"), ClientSurvey.Detail.WITH_KEYS))
+                .map(node -> ClientAnswers.encode(node.all(), Set.of("prod"), Question.Detail.WITH_KEYS))
                 .flatMap(answer -> ClientAnswers.decode(answer).stream())
                 .toList());
     }
@@ -190,7 +199,8 @@ final class ClientReportsTest {
     /** Its revision is its counter. */
     private static ClientReport report(String name, long id, long counter) {
         Token position = new Token(1, 1, 1, counter);
-        ClientSummary summary = new ClientSummary("", List.of("prod", "global"), List.of(), List.of(), false);
+        ClientSummary summary =
+                new ClientSummary("", List.of("prod", "global"), List.of(), List.of(), false, "", Optional.empty());
         return new ClientReport(
                 id, counter, PeerId.of(name), position, position, summary.encode(), ClientKeys.NONE.encode());
     }

@@ -5,6 +5,7 @@ import dev.confab.model.Token;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Clients as a survey would find them, for tests of other packages. */
@@ -24,7 +25,7 @@ public final class KnownClients {
                 Duration.ZERO,
                 Token.NOWHERE,
                 Token.NOWHERE,
-                new ClientSummary("", List.of(layer), List.of(), List.of(), false),
+                new ClientSummary("", List.of(layer), List.of(), List.of(), false, "", Optional.empty()),
                 ClientKeys.decode(ByteBuffer.wrap(keys)));
     }
 }

@@ -19,6 +19,9 @@ public final class Keyring {
 
     private record Entry(String prefix, SealKey key) {}
 
+    /** Names a private key without revealing it. */
+    public record Held(String prefix, String keyId) {}
+
     private Keyring(List<Entry> entries, List<String> prefixes) {
         this.entries = entries;
         this.prefixes = prefixes;
@@ -72,11 +75,22 @@ public final class Keyring {
 
     /** Whether it has keys for namespaces under that prefix, and that key is not among them. */
     public boolean hasOnlyOthers(String prefix, String keyId) {
-        List<String> ids = entries.stream()
-                .filter(entry -> Prefixes.covers(entry.prefix(), prefix) || Prefixes.covers(prefix, entry.prefix()))
-                .map(entry -> entry.key().id())
+        return hasOnlyOthers(held(), prefix, keyId);
+    }
+
+    /** The same for the keys that another process holds. */
+    public static boolean hasOnlyOthers(List<Held> keys, String prefix, String keyId) {
+        List<String> ids = keys.stream()
+                .filter(key -> Prefixes.covers(key.prefix(), prefix) || Prefixes.covers(prefix, key.prefix()))
+                .map(Held::keyId)
                 .toList();
         return !ids.isEmpty() && !ids.contains(keyId);
+    }
+
+    public List<Held> held() {
+        return entries.stream()
+                .map(entry -> new Held(entry.prefix(), entry.key().id()))
+                .toList();
     }
 
     /** Whether it has that key for that namespace. */

@@ -1,7 +1,8 @@
 package dev.confab.internal.api.message;
 
 import dev.confab.internal.text.NameList;
-import dev.confab.internal.usage.KnownClient;
+import dev.confab.internal.usage.Application;
+import dev.confab.rollout.PendingRestarts;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keys of a namespace that one kind of source hides on the same nodes. Immutable.
@@ -23,6 +25,16 @@ public record HiddenView(String namespace, String cause, Map<String, String> key
         Map<String, String> chosen = new TreeMap<>(keys);
         chosen.keySet().removeIf(isKey.negate());
         return new HiddenView(namespace, cause, chosen, nodes);
+    }
+
+    /** Returns the restarts without those that only repeat a hidden key, which Quarkus reports as both. */
+    public static Stream<PendingRestarts.Key> withoutHidden(
+            List<PendingRestarts.Key> restarts, List<HiddenView> hidden) {
+        return restarts.stream().filter(key -> key.mayHelp() || hidden.stream().noneMatch(view -> view.has(key)));
+    }
+
+    private boolean has(PendingRestarts.Key key) {
+        return namespace.equals(key.namespace()) && keys.containsKey(key.key()) && nodes.contains(key.node());
     }
 
     /** Returns one sentence for each cause. */
@@ -66,8 +78,7 @@ public record HiddenView(String namespace, String cause, Map<String, String> key
     }
 
     private static String counted(Set<String> names) {
-        long clients =
-                names.stream().filter(name -> name.endsWith(KnownClient.SUFFIX)).count();
+        long clients = names.stream().filter(Application::isClient).count();
         long nodes = names.size() - clients;
         String ofNodes = nodes + (nodes == 1 ? " node" : " nodes");
         return clients == 0

@@ -2,10 +2,13 @@ package dev.confab.internal.api.message;
 
 import dev.confab.internal.json.Json;
 import dev.confab.internal.node.Diagnosis;
+import dev.confab.internal.usage.KnownClient;
 import dev.confab.rollout.PendingRestarts;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The nodes and their problems. */
 public interface NodeMessages {
@@ -33,7 +36,31 @@ public interface NodeMessages {
             Optional<List<HiddenView>> hiddenKeys,
             List<String> hiddenKeysUnknown,
             Optional<List<HiddenView>> overSealed,
-            Optional<ClientAdoptionView> clients) {}
+            Optional<ClientAdoptionView> clients) {
+
+        /** Returns this with the clients in the lists of the nodes, named as in {@code hiddenKeys}. */
+        public AdoptionView merged() {
+            ClientAdoptionView others = clients.orElse(ClientAdoptionView.NONE);
+            Map<String, String> allRejecting = new LinkedHashMap<>(rejecting);
+            others.rejecting().forEach((name, reason) -> allRejecting.put(name + KnownClient.SUFFIX, reason));
+            return new AdoptionView(
+                    both(applied, others.applied()),
+                    allRejecting,
+                    both(pending, others.pending()),
+                    both(silent, others.silent()),
+                    vanished,
+                    Stream.concat(restarts.stream(), others.restarts().stream()).toList(),
+                    hiddenKeys,
+                    hiddenKeysUnknown,
+                    overSealed,
+                    Optional.empty());
+        }
+
+        private static List<String> both(List<String> nodes, List<String> clients) {
+            return Stream.concat(nodes.stream(), clients.stream().map(name -> name + KnownClient.SUFFIX))
+                    .toList();
+        }
+    }
 
     /** The clients whose layers the revisions touch. Each is in one of the first four. */
     record ClientAdoptionView(
@@ -93,6 +120,7 @@ public interface NodeMessages {
             String client,
             String application,
             String principal,
+            Optional<String> release,
             List<String> layers,
             String state,
             long revision,

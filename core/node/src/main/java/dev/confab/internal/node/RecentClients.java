@@ -1,0 +1,36 @@
+package dev.confab.internal.node;
+
+import dev.confab.internal.usage.ClientCount;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Counts the clients for a caller that may come often and cannot wait long, with the timing of {@link RecentReports}. Thread-safe. */
+final class RecentClients {
+
+    private final Supplier<CompletableFuture<ClientCount>> survey;
+    private final LongSupplier nanoTime;
+    private CompletableFuture<ClientCount> latest = CompletableFuture.completedFuture(ClientCount.NONE);
+    private ClientCount fallback = ClientCount.NONE;
+    private long askedNanos;
+
+    RecentClients(Supplier<CompletableFuture<ClientCount>> survey, LongSupplier nanoTime) {
+        this.survey = survey;
+        this.nanoTime = nanoTime;
+        this.askedNanos = nanoTime.getAsLong() - RecentReports.KEPT.toNanos();
+    }
+
+    /** Completes within half a second: with the previous count, if the new one takes longer or fails. */
+    synchronized CompletableFuture<ClientCount> count() {
+        long nowNanos = nanoTime.getAsLong();
+        if (nowNanos - askedNanos >= RecentReports.KEPT.toNanos()) {
+            ClientCount previous = latest.getNow(fallback).asOutdated();
+            fallback = previous;
+            latest = survey.get().exceptionally(failure -> previous);
+            askedNanos = nowNanos;
+        }
+        long leftNanos = askedNanos + RecentReports.WAIT_MAX.toNanos() - nowNanos;
+        return latest.copy().completeOnTimeout(fallback, leftNanos, TimeUnit.NANOSECONDS);
+    }
+}
