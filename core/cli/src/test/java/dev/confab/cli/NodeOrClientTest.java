@@ -148,7 +148,8 @@ final class NodeOrClientTest {
         assertThat(arrival()).contains(row("", "warn", "applied, but hidden"));
         assertThat(api("hidden-keys/shop")).contains(name);
         assertThat(api("uptake/shop")).contains(row("size", "warn", "hides it"));
-        assertThat(said("rollout", "start", "shop", "size=3", "--steps=1", "--label=application=none")).contains("size is hidden", name);
+        assertThat(said("rollout", "start", "shop", "size=3", "--steps=1", "--label=application=none"))
+                .contains("size is hidden", name);
 
         assertThat(List.of(said("put", "shop/web", "login", "plain", "--wait"), arrival()))
                 .allSatisfy(answer -> assertThat(answer).contains("login overrides the sealed value", name));

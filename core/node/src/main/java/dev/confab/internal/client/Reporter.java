@@ -114,7 +114,7 @@ final class Reporter {
             heartbeat.complete(null);
             return;
         }
-        Token received = Tokens.of(reads.position());
+        Token received = Tokens.of(reads.received());
         noteProgress(received);
         boolean isWorking = !finished.equals(received);
         pause = isWorking ? Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX)) : PAUSE_MIN;
@@ -142,8 +142,14 @@ final class Reporter {
         }
     }
 
+    /** With seal keys, a state is shown only after another thread has decrypted it. */
     private boolean hasFinished(Token position) {
-        return !reads.isShowingBundle() && reads.beans().isStarted() && reads.hasTold(position.revision());
+        Token shown = Tokens.of(reads.position());
+        return shown.epochCounter() == position.epochCounter()
+                && shown.revision() >= position.revision()
+                && !reads.isShowingBundle()
+                && reads.beans().isStarted()
+                && reads.hasTold(position.revision());
     }
 
     private void begin(Token received) {

@@ -24,6 +24,7 @@ import java.util.function.BiConsumer;
 public final class ReadPath implements Steppable {
 
     private final NodeThreads threads;
+    private final Replica replica;
     private final StableView stable;
     private final CandidateOverlay overlay;
     private final LayeredViews views;
@@ -35,7 +36,7 @@ public final class ReadPath implements Steppable {
         this.threads = threads;
         this.stable = local.view();
 
-        Replica replica = local.replica();
+        this.replica = local.replica();
         this.overlay = CandidateOverlay.over(replica.node(), stable.readableState());
         overlay.ignoreBefore(local.identity().epoch());
         this.views = new LayeredViews(overlay::state, stable.keyring());
@@ -66,6 +67,11 @@ public final class ReadPath implements Steppable {
     /** See {@link StableView#position}. */
     public State position() {
         return stable.position();
+    }
+
+    /** The newest state that has arrived. It is ahead of {@link #position} while sealed values are decrypted. */
+    public State received() {
+        return replica.state();
     }
 
     /** The private keys of this node. */
