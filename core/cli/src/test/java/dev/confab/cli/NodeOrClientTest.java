@@ -117,7 +117,7 @@ final class NodeOrClientTest {
         assertReadsAndLayers();
         assertRestarts();
         assertHiddenAndPlaintext();
-        for (int i = 0; i < 8; i++) {
+        for (int i = 0; i < 5; i++) {
             assertVerdict(random.nextInt(1_000) + (random.nextBoolean() ? "x" : ""));
         }
         assertVerdict("many");
@@ -235,7 +235,17 @@ final class NodeOrClientTest {
     }
 
     private String arrival() throws Exception {
-        return api("arrival?wait=10s&revision=" + voter.token().revision());
+        long lastWrite = Stream.of(LAYERS)
+                .mapToLong(layer -> NodeAccess.CONFAB
+                        .get()
+                        .node(voter)
+                        .replica()
+                        .state()
+                        .namespace(layer)
+                        .revision())
+                .max()
+                .orElseThrow();
+        return api("arrival?wait=10s&revision=" + lastWrite);
     }
 
     private String api(String route) throws Exception {

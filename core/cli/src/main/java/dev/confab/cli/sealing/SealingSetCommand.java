@@ -8,10 +8,10 @@ import dev.confab.cli.write.Approval;
 import dev.confab.cli.write.WriteOptions;
 import dev.confab.internal.api.message.AccessMessages.SealBody;
 import dev.confab.internal.api.message.AccessMessages.SealOutcome;
+import dev.confab.internal.api.message.NodeMessages;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.NameList;
-import dev.confab.internal.usage.Application;
 import dev.confab.internal.write.ClientSealing;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
@@ -134,7 +134,7 @@ final class SealingSetCommand extends PermissionCommand {
 
     /** Names only the first few, since there may be thousands. */
     private void warnOfClients(List<String> names, String problem) {
-        List<String> clients = names.stream().filter(Application::isClient).toList();
+        List<String> clients = names.stream().filter(NodeMessages::isClient).toList();
         if (!clients.isEmpty()) {
             program().warn("these clients " + problem + ": " + NameList.of(clients));
         }
@@ -142,7 +142,7 @@ final class SealingSetCommand extends PermissionCommand {
 
     private void warnOfNodes(List<String> names, String problem) {
         List<String> nodes =
-                names.stream().filter(name -> !Application.isClient(name)).toList();
+                names.stream().filter(name -> !NodeMessages.isClient(name)).toList();
         if (!nodes.isEmpty()) {
             program().warn("these nodes " + problem + ": " + String.join(", ", nodes));
         }

@@ -37,7 +37,18 @@ record Masks(Optional<String> revealed, Optional<String> revealedIn, Predicate<S
     private static final Set<String> BY_KEY = Set.of("values", "rules", "keys");
     private static final Set<String> BY_NODE = Set.of("rejecting", "unwell", "otherNodes");
     private static final Set<String> MESSAGES = Set.of(
-            "rejecting", "unwell", "otherNodes", "note", "summary", "problem", "problems", "reason", "detail", "plan");
+            "rejecting",
+            "unwell",
+            "otherNodes",
+            "note",
+            "summary",
+            "problem",
+            "problems",
+            "reason",
+            "detail",
+            "plan",
+            "notes",
+            "rejections");
     private static final Set<String> RULES = Set.of("rule", "rules", "expected");
 
     /** A word of a message that may be a key, and what makes that likely: a version, a comma or a colon. */

@@ -2,6 +2,7 @@ package dev.confab.internal.api.message;
 
 import dev.confab.internal.json.Json;
 import dev.confab.internal.node.Diagnosis;
+import dev.confab.internal.usage.Application;
 import dev.confab.internal.usage.KnownClient;
 import dev.confab.rollout.PendingRestarts;
 import java.util.LinkedHashMap;
@@ -15,6 +16,11 @@ public interface NodeMessages {
 
     /** What to do if pods have no leader. */
     String RECOVER = Diagnosis.RECOVER;
+
+    /** Whether a name in a list of nodes is that of a client. */
+    static boolean isClient(String name) {
+        return Application.isClient(name);
+    }
 
     record HeadView(
             String cluster,
