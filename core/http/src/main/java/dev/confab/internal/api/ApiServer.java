@@ -73,7 +73,7 @@ public final class ApiServer implements AutoCloseable {
         HttpHandler api = new Authenticator(confab, node, tokens, served);
         ApiOptions.Console console = options.console();
         Vitals vitals = node.threads().supervisor().watch("the HTTP API");
-        listener.serve(console == null ? api : new ConsoleFiles(console, api), vitals);
+        listener.serve(new Balancing(node, console == null ? api : new ConsoleFiles(console, api)), vitals);
         Thread poller = DetachedThreads.factory(task -> new Thread(null, task, NAME + "-files", 0, false))
                 .newThread(() -> Poller.repeat(vitals, () -> FILES_INTERVAL, this::readFiles));
         filePoller = poller;

@@ -63,7 +63,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        after(limits.timeout(), channel::close);
+        boolean hasTls = channel.pipeline().get(TlsDetector.class) != null; // a handshake may wait behind many others
+        after(limits.timeout().multipliedBy(hasTls ? 2 : 1), channel::close);
         connections.addNew(channel);
     }
 
@@ -177,8 +178,10 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     /** A client that is not let in keeps no connection. */
     private void send(Exchange exchange, Response response) {
-        boolean isLast =
-                !exchange.isKeepAlive() || response.status() == 401 || (hasLastRequest && exchanges.size() == 1);
+        boolean isLast = !exchange.isKeepAlive()
+                || response.status() == 401
+                || response.isClosing()
+                || (hasLastRequest && exchanges.size() == 1);
         hasLastRequest |= isLast;
         channel.write(HttpMessages.head(response, isLast));
         sendFrom(0, response.body(), isLast);

@@ -28,6 +28,15 @@ public record Response(int status, Map<String, String> headers, byte[] body) {
         return new Response(status, more, body);
     }
 
+    /** Returns this as the last answer of its connection. */
+    public Response closing() {
+        return with("Connection", "close");
+    }
+
+    boolean isClosing() {
+        return "close".equals(headers.get("Connection"));
+    }
+
     public String text() {
         return new String(body, UTF_8);
     }

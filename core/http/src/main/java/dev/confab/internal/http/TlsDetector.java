@@ -8,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -31,7 +32,9 @@ final class TlsDetector extends ByteToMessageDecoder {
     @SuppressWarnings("FutureReturnValueIgnored") // the connection's deadline closes it
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (in.getByte(in.readerIndex()) == HANDSHAKE) {
-            context.pipeline().replace(this, "tls", handshakes.handler(context.channel(), engines.get()));
+            SslHandler tls = handshakes.handler(context.channel(), engines.get());
+            tls.setHandshakeTimeoutMillis(0); // the connection has a deadline
+            context.pipeline().replace(this, "tls", tls);
             return;
         }
         in.skipBytes(in.readableBytes());

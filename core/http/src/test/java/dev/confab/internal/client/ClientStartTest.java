@@ -12,6 +12,7 @@ import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.Freshness;
 import dev.confab.Recovery;
+import dev.confab.fixtures.FreePorts;
 import dev.confab.http.HttpApi;
 import dev.confab.runtime.Connection;
 import dev.confab.settings.Setting;
@@ -19,12 +20,14 @@ import dev.confab.testing.LogCapture;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -235,6 +238,91 @@ final class ClientStartTest {
     }
 
     @Test
+    void shouldNotTrustItsRevisionAfterAnOutage() throws IOException {
+        voter.close();
+        copyDirectory(home.resolve("voter"), home.resolve("older"));
+        voter = cluster.start(cluster.voter("voter"));
+        voter.map("prod").put("a", "2").join();
+        IntStream.range(0, 3)
+                .forEach(i -> voter.map("global").put("lost", "" + i).join());
+        Confab client = cluster.start(cluster.client());
+        Setting<Integer> setting = client.layered("prod").setting("a", Integer.class, 0);
+        voter.close();
+        HttpApi elsewhere = HttpApi.on(FreePorts.address()).layersToken("orders", cluster.acceptedToken, "prod");
+        try (Confab unseen = cluster.start(cluster.voter("older").httpApi(elsewhere))) {
+            unseen.map("prod").put("a", "3").join();
+            IntStream.range(0, 9)
+                    .forEach(i -> unseen.map("other").put("b", "" + i).join());
+        }
+
+        cluster.start(cluster.voter("older"));
+
+        await().until(() -> setting.get() == 3);
+        assertThat(client.layered("prod", "orders").toMap()).containsOnlyKeys("a");
+    }
+
+    @Test
+    void shouldReplaceItsCopyIfAnotherUrlLeadsToAnotherCluster() throws IOException {
+        cluster.start(withDisk()).close();
+        try (SingleVoter staging = new SingleVoter(home);
+                LogCapture log = new LogCapture()) {
+            ConfabOptions.Builder laptop = withDisk().client(cluster.orders(staging.address));
+            assertThat(valueAtStart(laptop)).as("without an answer").isEqualTo("1");
+            Confab other = staging.start(staging.voter("staging"));
+            other.map("prod").put("a", "2").join();
+
+            assertThat(valueAtStart(laptop)).isEqualTo("2");
+
+            assertThat(log.lines()).anyMatch(line -> line.contains("replaces its copy from http://" + cluster.address));
+            other.close();
+            assertThat(valueAtStart(laptop)).as("from the new copy").isEqualTo("2");
+            assertThat(valueAtStart(withDisk())).isEqualTo("1");
+        }
+    }
+
+    @Test
+    void shouldKeepACopyWithoutAUsableNoteAndNoteTheUrlThatConfirmsIt() throws IOException {
+        cluster.start(withDisk()).close();
+        Path note = Path.of(copyIn(home.resolve("orders")).toString().replace(".excerpt", ".url"));
+        Files.write(note, new byte[] {0, -1});
+        try (SingleVoter staging = new SingleVoter(home)) {
+            staging.start(staging.voter("staging"));
+
+            assertThat(valueAtStart(withDisk().client(cluster.orders(staging.address))))
+                    .isEqualTo("1");
+        }
+        cluster.start(withDisk().liveStartWithin(PATIENCE)).close();
+        assertThat(note).hasContent("http://" + cluster.address);
+    }
+
+    @Test
+    void shouldAskAgainAfterAStaleAnswerAndTakeItIfThereIsNoOther() throws IOException {
+        String address = FreePorts.address();
+        Confab follower = cluster.start(cluster.node("follower", address).liveWithin(Duration.ofSeconds(2)));
+        follower.awaitAtLeast(voter.token(), PATIENCE).join();
+        CompletableFuture<Void> stall = SingleVoter.stall(follower);
+        voter.map("prod").put("a", "2").join();
+        try (TcpRelay balancer = new TcpRelay(List.of(address, address, address, cluster.address))) {
+            await().until(() -> !SingleVoter.instanceOf(follower).health().isLive());
+            ConfabOptions.Builder options = cluster.client().liveStartWithin(PATIENCE);
+
+            assertThat(valueAtStart(options.client(cluster.orders(balancer.address()))))
+                    .isEqualTo("2");
+            assertThat(valueAtStart(options.client(cluster.orders(address)))).isEqualTo("1");
+            assertThat(URI.create("http://" + address + "/live").toURL().openStream())
+                    .hasContent("live\n");
+        } finally {
+            stall.complete(null);
+        }
+    }
+
+    private String valueAtStart(ConfabOptions.Builder options) {
+        try (Confab client = cluster.start(options)) {
+            return client.map("prod").get("a", "");
+        }
+    }
+
+    @Test
     void shouldGiveItsCopyToNoNodeRecoveryRestoreOrBundle() throws IOException {
         voter.map("prod/neighbour").put("a", "1").join();
         cluster.start(withDisk()).close();
@@ -295,7 +383,7 @@ final class ClientStartTest {
         }
     }
 
-    private static void copyDirectory(Path from, Path to) throws IOException {
+    static void copyDirectory(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
                 Files.copy(file, to.resolve(from.relativize(file)));

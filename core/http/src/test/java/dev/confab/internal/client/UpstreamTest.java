@@ -16,6 +16,7 @@ import dev.confab.http.HttpApi;
 import dev.confab.internal.proxy.ProxySettings;
 import dev.confab.testing.TestAuthority;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -106,6 +107,40 @@ final class UpstreamTest {
         } finally {
             replaceTokens(OLD);
             await().ignoreExceptions().until(() -> status(withOld) == 200);
+        }
+    }
+
+    @Test
+    void shouldRereadItsAuthorityAndKeepItWhileTheFileIsUnusable(@TempDir Path home)
+            throws IOException, RequestFailure {
+        String other = Files.readString(TestAuthority.certificate("other"));
+        Path file = Files.writeString(home.resolve("authority"), other);
+        Upstream upstream = new Upstream(new ClientSettings(URI.create(URL), Credential.jwt(OLD), LAYERS, file));
+        assertThatThrownBy(() -> status(upstream)).hasMessageContaining("does not trust");
+
+        Files.writeString(file, other + Files.readString(TestAuthority.authority()));
+        assertThat(status(upstream)).isEqualTo(200);
+        Files.writeString(file, "-----BEGIN");
+        assertThat(status(upstream)).isEqualTo(200);
+        Files.delete(file);
+        assertThat(status(upstream)).isEqualTo(200);
+
+        Files.writeString(file, other);
+        assertThatThrownBy(() -> status(upstream)).hasMessageContaining("does not trust");
+    }
+
+    @Test
+    void shouldWaitLongerForAnAnswerAfterAnOutage() throws IOException {
+        Connections connections =
+                new Connections(new ClientSettings(URI.create(URL), Credential.jwt(OLD), LAYERS, null));
+        var http = (HttpURLConnection) URI.create(URL).toURL().openConnection();
+
+        for (int seconds : List.of(5, 5, 10, 20, 20)) {
+            for (Connections.Use use : Connections.Use.values()) {
+                connections.prepare(http, use, Duration.ZERO);
+                assertThat(http.getReadTimeout()).isEqualTo(seconds * 1_000);
+            }
+            connections.onUnanswered(Connections.Use.POLLS);
         }
     }
 

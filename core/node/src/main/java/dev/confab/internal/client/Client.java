@@ -53,14 +53,26 @@ public final class Client extends Instance {
     private final ListenerWaits listenerWaits;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    private Client(NodeOptions options, ClientSettings settings, NodeThreads threads, Optional<ExcerptFile> file) {
-        super(options, threads, LocalState.over(file.map(ExcerptFile::load).orElse(State.EMPTY), options, threads));
+    private Client(
+            NodeOptions options,
+            ClientSettings settings,
+            NodeThreads threads,
+            ExcerptRequests requests,
+            Optional<ExcerptFile> file) {
+        super(
+                options,
+                threads,
+                LocalState.over(
+                        file.map(copy -> FirstState.of(options.node(), copy, requests))
+                                .orElse(State.EMPTY),
+                        options,
+                        threads));
         this.layers = settings.layers();
         this.reports = settings.reports();
-        this.upstream = new Upstream(settings);
+        this.upstream = requests.upstream();
         this.file = file;
         this.readiness = new Readiness(name().name(), new PeerRejections(System::nanoTime));
-        this.fetcher = new Fetcher(upstream, layers, local, threads, file);
+        this.fetcher = new Fetcher(requests, options.liveWithin(), local, threads, file);
         this.poller = new Poller(fetcher, threads, options.liveWithin(), new SplittableRandom(), this::afterPoll);
         this.reporter = new Reporter(options, layers, upstream, reads, threads);
         this.health = new ClientHealth(
@@ -76,7 +88,7 @@ public final class Client extends Instance {
     }
 
     /**
-     * Starts a client. Blocks on the disk, not on the network.
+     * Starts a client. Blocks on the disk, and on the network only if its copy is from another URL.
      *
      * @param hasBeans whether the application's bean container follows
      */
@@ -84,8 +96,9 @@ public final class Client extends Instance {
         NodeThreads threads = new NodeThreads(options.node());
         try {
             Optional<ExcerptFile> file = Optional.ofNullable(options.dataDirectory())
-                    .map(directory -> new ExcerptFile(options.node(), directory, settings.layers(), threads.disk()));
-            Client client = new Client(options, settings, threads, file);
+                    .map(directory -> new ExcerptFile(options.node(), directory, settings, threads.disk()));
+            ExcerptRequests requests = new ExcerptRequests(new Upstream(settings), settings.layers());
+            Client client = new Client(options, settings, threads, requests, file);
             client.open(hasBeans);
             return client;
         } catch (RuntimeException | Error e) {

@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * Decides when a client may start: with the first answer, or with its copy on disk if none comes soon. A refusal fails the wait of a
- * client without values, which still goes on polling. Thread-safe, except for {@link #afterPoll}.
+ * Decides when a client may start: with the answer of a live node, or with its copy on disk or a stale answer if none comes soon. A
+ * refusal fails the wait of a client without values, which still goes on polling. Thread-safe, except for {@link #afterPoll}.
  */
 final class ClientStart {
 
@@ -35,8 +35,9 @@ final class ClientStart {
     private final Poller poller;
     private final Function<Instant, Duration> timeSince;
     private final Head first;
-    private final AtomicBoolean hasUnconfirmedCopy;
+    private final AtomicBoolean hasBegun = new AtomicBoolean();
     private final CompletableFuture<Void> shown = new CompletableFuture<>();
+    private final CompletableFuture<Void> live = new CompletableFuture<>();
     private final CompletableFuture<Void> refused = new CompletableFuture<>();
     private final CompletableFuture<Void> unreachable = new CompletableFuture<>();
 
@@ -53,27 +54,31 @@ final class ClientStart {
         this.poller = poller;
         this.timeSince = timeSince;
         this.first = local.replica().state().head();
-        this.hasUnconfirmedCopy = new AtomicBoolean(first.revision() > 0);
-        if (hasUnconfirmedCopy.get()) {
+        if (first.revision() > 0) {
             readiness.ready();
         }
     }
 
-    /** On the loop. The next poll may have failed by now, so new values count as an answer too. */
+    /** On the loop. */
     void afterPoll() {
-        boolean isAnswered =
-                poller.isServed() || !local.replica().state().head().equals(first);
-        if (isAnswered && !shown.isDone()) {
-            var unused = local.view().whenShown().thenRun(() -> {
-                local.view().liftBundle();
-                readiness.ready();
-                shown.complete(null);
-            });
+        Head head = local.replica().state().head();
+        if (poller.hasBeenServed() && !live.isDone()) {
+            var unused = show().thenRun(() -> live.complete(null));
+        } else if (!head.equals(first) && !shown.isDone()) {
+            var unused = show();
         } else if (refusal().isPresent()) {
             refused.complete(null);
-        } else if (poller.last().failures() >= FAILURES_MAX) {
+        } else if (head.revision() > 0 && poller.last().failures() >= FAILURES_MAX) {
             unreachable.complete(null);
         }
+    }
+
+    private CompletableFuture<Void> show() {
+        return local.view().whenShown().thenRun(() -> {
+            local.view().liftBundle();
+            readiness.ready();
+            shown.complete(null);
+        });
     }
 
     /** @throws IllegalStateException if there are no values in time, or the token is refused */
@@ -90,17 +95,18 @@ final class ClientStart {
         }
     }
 
-    /** Waits for an answer before a start from disk, since an application binds pool sizes and addresses only once. */
+    /** Waits for a live node before a start with old values, since an application binds pool sizes and addresses only once. */
     void awaitLive(Duration liveMax, Duration atMost) {
-        if (!hasUnconfirmedCopy.get()) {
+        if (hasBegun.get() || !readiness.isReady()) {
             return;
         }
-        await(CompletableFuture.anyOf(shown, refused, unreachable), Collections.min(List.of(liveMax, atMost)));
-        if (hasUnconfirmedCopy.getAndSet(false) && !shown.isDone() && !liveMax.isZero()) {
+        await(CompletableFuture.anyOf(live, refused, unreachable), Collections.min(List.of(liveMax, atMost)));
+        if (!hasBegun.getAndSet(true) && !live.isDone() && !poller.hasBeenServed() && !liveMax.isZero()) {
             LOG.warn(
-                    "[{}] begins with the copy on its disk, whose last commit is {} old; what is newer reaches listeners and"
+                    "[{}] begins with {}, whose last commit is {} old; what is newer reaches listeners and"
                             + " settings later",
                     client,
+                    shown.isDone() ? "the values of a stale node" : "the copy on its disk",
                     timeSince.apply(local.replica().state().time()).truncatedTo(ChronoUnit.SECONDS));
         }
     }
@@ -109,6 +115,7 @@ final class ClientStart {
     void end(RuntimeException cause) {
         readiness.end(cause);
         shown.completeExceptionally(cause);
+        live.completeExceptionally(cause);
     }
 
     private Optional<RequestFailure> refusal() {

@@ -21,7 +21,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,12 +28,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client's copy on disk, with which it starts in an outage. Its name and its first line differ from those of a replica, a bundle and
- * a backup, so that nothing takes it for a whole state. Each list of layers has a file of its own. Thread-safe.
+ * a backup, so that nothing takes it for a whole state. Each list of layers has a file of its own, and beside it a note of
+ * the URL that it is from. Thread-safe.
  */
 final class ExcerptFile {
 
     private static final byte[] FIRST_LINE = "confab excerpt 1\n".getBytes(UTF_8);
     private static final int NAME_BYTES = 8;
+    private static final int NOTE_BYTES_MAX = 8 << 10;
     private static final Duration INTERVAL = Duration.ofMillis(200);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
     private static final Duration WRITE_MAX = Duration.ofHours(1);
@@ -43,10 +44,13 @@ final class ExcerptFile {
     private final PeerId client;
     private final Path directory;
     private final Path file;
+    private final Path note;
+    private final String url;
     private final Path temporary;
     private final DelayedExecutor disk;
     private final AtomicReference<@Nullable State> unwritten = new AtomicReference<>();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private final AtomicBoolean isUrlNoted = new AtomicBoolean();
     private volatile @Nullable String failure;
 
     enum When {
@@ -55,11 +59,14 @@ final class ExcerptFile {
         AT_CLOSE
     }
 
-    ExcerptFile(PeerId client, Path dataDirectory, List<String> layers, DelayedExecutor disk) {
-        byte[] hash = Sha256.digest().digest(String.join("\n", layers).getBytes(UTF_8));
+    ExcerptFile(PeerId client, Path dataDirectory, ClientSettings settings, DelayedExecutor disk) {
+        byte[] hash =
+                Sha256.digest().digest(String.join("\n", settings.layers()).getBytes(UTF_8));
         this.client = client;
         this.directory = dataDirectory.resolve("client");
         this.file = directory.resolve(HexFormat.of().formatHex(hash, 0, NAME_BYTES) + ".excerpt");
+        this.note = directory.resolve(HexFormat.of().formatHex(hash, 0, NAME_BYTES) + ".url");
+        this.url = settings.url().toString();
         this.temporary =
                 directory.resolve(file.getFileName() + "." + Long.toHexString(new SecureRandom().nextLong()) + ".tmp");
         this.disk = disk;
@@ -71,6 +78,7 @@ final class ExcerptFile {
 
     /** Returns {@link State#EMPTY} if there is no usable copy. Blocks on the disk. */
     State load() {
+        isUrlNoted.set(notedUrl().equals(Optional.of(url)));
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
             if (!Arrays.equals(in.readNBytes(FIRST_LINE.length), FIRST_LINE)) {
                 throw new IOException("it is no copy of a client of this release");
@@ -81,6 +89,28 @@ final class ExcerptFile {
         } catch (IOException | RuntimeException e) {
             LOG.warn("[{}] cannot use {} ({}), and fetches its layers anew", client, file, e.toString());
             return State.EMPTY;
+        }
+    }
+
+    /** The URL that the copy is from, if that is known and not the client's. Blocks on the disk. */
+    Optional<String> otherUrl() {
+        return notedUrl().filter(noted -> !noted.equals(url));
+    }
+
+    /** Empty if the note is damaged or missing, as beside a copy of 0.8.0. */
+    private Optional<String> notedUrl() {
+        try (InputStream in = Files.newInputStream(note)) {
+            return Optional.of(ApiUrl.parse("the note", new String(in.readNBytes(NOTE_BYTES_MAX), UTF_8))
+                    .toString());
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Records that the client's URL leads to the cluster of that excerpt, unless the note says so already. Does not block. */
+    void noteUrl(State excerpt) {
+        if (!isUrlNoted.getAndSet(true)) {
+            keep(excerpt, When.SOON);
         }
     }
 
@@ -122,6 +152,9 @@ final class ExcerptFile {
             out.write(FIRST_LINE);
             StateCodec.write(excerpt, out);
         });
+        if (!notedUrl().equals(Optional.of(url))) {
+            DurableFile.replaceThrough(temporary, note, out -> out.write((url + "\n").getBytes(UTF_8)));
+        }
         deleteLeftovers();
     }
 

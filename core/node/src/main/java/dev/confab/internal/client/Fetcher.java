@@ -1,25 +1,17 @@
 package dev.confab.internal.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.Head;
+import dev.confab.internal.client.ExcerptRequests.Answer;
 import dev.confab.internal.layers.Excerpt;
-import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.Tokens;
-import dev.confab.internal.state.codec.StateCodec;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.URLEncoder;
+import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,21 +24,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fetcher {
 
-    static final int ANSWER_BYTES_MAX = 256 << 20;
-
     private static final Duration LOOP_MAX = Duration.ofSeconds(10);
 
-    private final Upstream upstream;
-    private final List<String> layers;
+    /** Longer than any poll. A process that was suspended may have missed an outage without a failure. */
+    private static final Duration SILENCE_MAX = Duration.ofSeconds(20);
+
+    private final ExcerptRequests requests;
+    private final URI url;
+    private final Duration liveWithin;
     private final LocalState local;
     private final NodeThreads threads;
     private final Optional<ExcerptFile> file;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile @Nullable Confirmed confirmed;
+    private volatile boolean hasBeenAnswered;
+    private volatile long appliedNanos;
 
     /**
-     * Set while the replica may be of another history than the cluster's, as after its disks were set back: at the start, and once a
-     * node lacks commits. Parts of the two must not be merged.
+     * Set while the replica may be of another history than the cluster's, as after its disks were set back: at the start, after an
+     * outage, and once a node lacks commits. Parts of the two must not be merged.
      */
     private volatile boolean needsWhole = true;
 
@@ -57,12 +53,15 @@ final class Fetcher {
     /** The replica has all that was acknowledged in that epoch before that time. */
     private record Confirmed(Epoch epoch, long asOfNanos) {}
 
-    /** @param asOfMillis see {@link Excerpt#AS_OF} */
-    private record Answer(State parts, OptionalLong asOfMillis) {}
-
-    Fetcher(Upstream upstream, List<String> layers, LocalState local, NodeThreads threads, Optional<ExcerptFile> file) {
-        this.upstream = upstream;
-        this.layers = layers;
+    Fetcher(
+            ExcerptRequests requests,
+            Duration liveWithin,
+            LocalState local,
+            NodeThreads threads,
+            Optional<ExcerptFile> file) {
+        this.requests = requests;
+        this.url = requests.upstream().url();
+        this.liveWithin = liveWithin;
         this.local = local;
         this.threads = threads;
         this.file = file;
@@ -72,21 +71,54 @@ final class Fetcher {
      * Blocks until a layer has changed, for that time at most.
      *
      * @return whether one had
+     * @throws RequestFailure also if the first answer is stale, whose values are taken all the same
      */
     boolean fetch(Duration waitMax) throws RequestFailure {
-        boolean isWhole = needsWhole;
+        try {
+            return hasBeenAnswered ? fetchNext(waitMax) : fetchFirst();
+        } catch (RequestFailure e) {
+            if (e.kind() != RequestFailure.Kind.BUSY) {
+                needsWhole = true;
+            }
+            throw e;
+        }
+    }
+
+    private boolean fetchFirst() throws RequestFailure {
         State own = local.replica().state();
-        State base = isWhole ? State.EMPTY : own;
         long askedNanos = System.nanoTime();
-        Answer answer =
-                upstream.send(new Upstream.Request("GET", target(base, waitMax), new byte[0], waitMax), this::read);
+        Answer answer = requests.whole();
+        hasBeenAnswered = true;
+        if (answer.isLive(liveWithin)) {
+            return apply(answer, State.EMPTY, own, askedNanos);
+        }
+        if (own.head().isBehind(answer.parts().head())) {
+            onLoop(() -> take(answer.parts(), true));
+        }
+        throw new RequestFailure(
+                RequestFailure.Kind.STALE,
+                url
+                        + " leads to a node whose values no leader confirms; run confab status to see what its cluster lacks");
+    }
+
+    private boolean fetchNext(Duration waitMax) throws RequestFailure {
+        long askedNanos = System.nanoTime();
+        boolean isWhole = needsWhole || askedNanos - appliedNanos > SILENCE_MAX.toNanos();
+        State own = local.replica().state();
+        return isWhole
+                ? apply(requests.wholeInPlaceOf(Tokens.of(own)), State.EMPTY, own, askedNanos)
+                : apply(requests.after(Tokens.of(own), waitMax), own, own, askedNanos);
+    }
+
+    /** @param base empty if the answer is whole, and else the replica's state at the request */
+    private boolean apply(Answer answer, State base, State own, long askedNanos) throws RequestFailure {
+        boolean isWhole = base.revision() == 0;
         State next = Excerpt.merge(base, answer.parts());
         Head head = next.head();
         if (lacks(next, own, isWhole || answer.asOfMillis().orElse(0) > 0)) {
-            needsWhole = true;
             throw RequestFailure.unavailable(
-                    upstream.url() + " leads to a node at " + head + ", which lacks commits of this client at "
-                            + own.head() + "; if the cluster runs on an older copy of its disks, " + reset());
+                    url + " leads to a node at " + head + ", which lacks commits of this client at " + own.head()
+                            + "; if the cluster runs on an older copy of its disks, " + reset());
         }
         boolean hasNews = own.head().isBehind(head)
                 && (answer.parts().namespaceCount() > 0
@@ -98,6 +130,7 @@ final class Fetcher {
                     .ifPresent(millis -> confirm(new Confirmed(
                             head.epoch(), askedNanos + TimeUnit.MILLISECONDS.toNanos(Math.min(millis, tookMillis)))));
         });
+        appliedNanos = askedNanos;
         if (isWhole) {
             needsWhole = false;
         }
@@ -123,51 +156,18 @@ final class Fetcher {
         closed.completeExceptionally(RequestFailure.unavailable("this client is closed"));
     }
 
+    /** How long the view stays live without another answer; at most zero if it is not live. */
+    Duration liveFor() {
+        Confirmed last = confirmed;
+        return last == null ? Duration.ZERO : liveWithin.minusNanos(System.nanoTime() - last.asOfNanos());
+    }
+
     /** The age of the replica; empty if no node has confirmed a state of that epoch. */
     OptionalLong ageNanos(Epoch epoch, long nowNanos) {
         Confirmed last = confirmed;
         return last == null || !last.epoch().equals(epoch)
                 ? OptionalLong.empty()
                 : OptionalLong.of(Math.max(0, nowNanos - last.asOfNanos()));
-    }
-
-    private String target(State base, Duration waitMax) {
-        StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
-        if (!layers.equals(LayerList.usual(layers.get(0)))) {
-            layers.forEach(layer -> query.add("layer=" + encoded(layer)));
-        }
-        if (base.revision() > 0) {
-            query.add("after=" + encoded(Tokens.of(base).toString()));
-            if (!waitMax.isZero()) {
-                query.add("wait=" + waitMax.toMillis() + "ms");
-            }
-        }
-        return "/v1/excerpts/" + encoded(layers.get(0)).replace("%2F", "/") + query;
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, UTF_8).replace("+", "%20");
-    }
-
-    private Answer read(HttpURLConnection answer, InputStream body) throws IOException, RequestFailure {
-        if (!String.valueOf(answer.getContentType()).startsWith(Excerpt.CONTENT_TYPE)) {
-            throw RequestFailure.unavailable(
-                    upstream.url() + " answers with something other than an excerpt; check the URL, and any proxy");
-        }
-        if (answer.getContentLengthLong() > ANSWER_BYTES_MAX) {
-            throw RequestFailure.refused("the layers of a client may have at most " + ANSWER_BYTES_MAX
-                    + " bytes, but have " + answer.getContentLengthLong()
-                    + "; move values out of them, or make this application a node");
-        }
-        String asOf = answer.getHeaderField(Excerpt.AS_OF);
-        try {
-            return new Answer(
-                    StateCodec.decode(body.readNBytes(ANSWER_BYTES_MAX)),
-                    asOf == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(asOf)));
-        } catch (RuntimeException e) {
-            throw RequestFailure.unavailable(
-                    "the answer of " + upstream.url() + " is damaged (" + e.getMessage() + "); check any proxy");
-        }
     }
 
     /** Takes that state if it is ahead, and ignores an older one of the same epoch. On the loop. */
@@ -178,15 +178,16 @@ final class Fetcher {
         } else if (local.replica().advance(next)) {
             file.ifPresent(copy -> copy.keep(next, hasNews ? ExcerptFile.When.SOON : ExcerptFile.When.AT_CLOSE));
         } else if (next.head().epoch().compareTo(own.epoch()) < 0) {
-            throw RequestFailure.unavailable(upstream.url() + " leads to a node at " + next.head()
+            throw RequestFailure.unavailable(url + " leads to a node at " + next.head()
                     + ", which has missed a recovery; this client is at " + own);
         } else if (!next.head().epoch().equals(own.epoch())) {
             throw foreign("a cluster at " + next.head() + ", which does not continue this client's " + own);
         }
+        file.ifPresent(copy -> copy.noteUrl(local.replica().state()));
     }
 
     private RequestFailure foreign(String what) {
-        return RequestFailure.refused(upstream.url() + " leads to " + what + "; correct the URL, or " + reset());
+        return RequestFailure.refused(url + " leads to " + what + "; correct the URL, or " + reset());
     }
 
     private String reset() {

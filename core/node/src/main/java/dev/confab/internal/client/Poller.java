@@ -22,6 +22,13 @@ final class Poller implements ClientHealth.Contact {
     /** The least time between two polls without changes, in case a server answers them at once. */
     private static final Duration IDLE_MIN = Duration.ofMillis(200);
 
+    private static final Duration WAIT_MIN = Duration.ofSeconds(1);
+
+    /** How often a start asks again at once after a stale answer, so that a load balancer chooses another node. */
+    private static final int STALE_RETRIES_MAX = 10;
+
+    private static final Duration STALE_PAUSE_MAX = Duration.ofMillis(40);
+
     private final Fetcher fetcher;
     private final NodeThreads threads;
     private final Duration waitMax;
@@ -29,6 +36,9 @@ final class Poller implements ClientHealth.Contact {
     private final Runnable afterPoll;
     private volatile Outcome last = new Outcome(Optional.empty(), 0, false);
     private volatile boolean hasBeenServed;
+
+    /** Confined to the polls, which run one after the other. */
+    private int staleRetries;
 
     /** @param failures how many polls in a row have failed */
     record Outcome(Optional<RequestFailure> failure, int failures, boolean hasNews) {}
@@ -56,6 +66,11 @@ final class Poller implements ClientHealth.Contact {
         return last.failures() > 0;
     }
 
+    /** Whether a live node has ever answered. */
+    boolean hasBeenServed() {
+        return hasBeenServed;
+    }
+
     boolean isServed() {
         return hasBeenServed && last.failures() == 0;
     }
@@ -70,13 +85,12 @@ final class Poller implements ClientHealth.Contact {
         Duration pause = BACK_OFF_MAX; // after an Error
         long beginNanos = System.nanoTime();
         try {
-            boolean hasNews = fetcher.fetch(isServed() ? waitMax : Duration.ZERO);
+            boolean hasNews = fetcher.fetch(isServed() ? nextWait() : Duration.ZERO);
             pause = hasNews ? Duration.ZERO : IDLE_MIN.minusNanos(System.nanoTime() - beginNanos);
             last = new Outcome(Optional.empty(), 0, hasNews);
             hasBeenServed = true;
         } catch (RequestFailure e) {
-            last = new Outcome(Optional.of(e), last.failures() + 1, false);
-            pause = backOff(last.failures(), random);
+            pause = onFailure(e, System.nanoTime() - beginNanos);
         } finally {
             try {
                 afterPoll.run();
@@ -84,6 +98,22 @@ final class Poller implements ClientHealth.Contact {
                 threads.request(this::poll, pause);
             }
         }
+    }
+
+    /** A wait ends with the view's liveness: by then a node that is cut off knows it, and sends the client away. */
+    private Duration nextWait() {
+        return Collections.min(List.of(waitMax, Collections.max(List.of(WAIT_MIN, fetcher.liveFor()))));
+    }
+
+    /** Returns the pause. It is short after a long timeout, or the two together would delay a change too much. */
+    private Duration onFailure(RequestFailure failure, long tookNanos) {
+        if (failure.kind() == RequestFailure.Kind.STALE && !hasBeenServed && staleRetries < STALE_RETRIES_MAX) {
+            staleRetries++;
+            last = new Outcome(Optional.of(failure), 1, false);
+            return Duration.ofNanos(random.nextLong(STALE_PAUSE_MAX.toNanos()));
+        }
+        last = new Outcome(Optional.of(failure), last.failures() + 1, false);
+        return backOff(tookNanos > BACK_OFF_MAX.toNanos() ? 1 : last.failures(), random);
     }
 
     /** Any time up to a bound that doubles, so that clients which lost their node together do not return together. */

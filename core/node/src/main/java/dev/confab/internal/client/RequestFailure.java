@@ -10,11 +10,15 @@ final class RequestFailure extends Exception {
     enum Kind {
         /** A retry may succeed, also on another node. */
         UNAVAILABLE,
+        /** The node may be missing changes, and knows it. Another node may be healthy. */
+        STALE,
+        /** A healthy node has too much to do. */
+        BUSY,
         /** The token, the grants or the URL must be corrected. */
         REFUSED
     }
 
-    private RequestFailure(Kind kind, String message) {
+    RequestFailure(Kind kind, String message) {
         super(message, null, false, false);
         this.kind = kind;
     }
@@ -25,6 +29,10 @@ final class RequestFailure extends Exception {
 
     static RequestFailure refused(String message) {
         return new RequestFailure(Kind.REFUSED, message);
+    }
+
+    Kind kind() {
+        return kind;
     }
 
     boolean isRefusal() {

@@ -15,8 +15,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +25,6 @@ final class Upstream {
 
     private static final Duration CONNECT_MAX = Duration.ofSeconds(5);
 
-    /** How much longer than its wait an answer may take. */
-    private static final Duration MARGIN = Duration.ofSeconds(5);
-
     private static final int PROBLEM_BYTES_MAX = 8 << 10;
 
     /** The statuses that no later attempt changes. 407 is a proxy's 401. */
@@ -37,7 +32,7 @@ final class Upstream {
 
     private final ClientSettings settings;
     private final Route route;
-    private final @Nullable SSLSocketFactory sockets;
+    private final Connections connections;
     private final Set<HttpURLConnection> open = ConcurrentHashMap.newKeySet();
     private volatile boolean isAborted;
 
@@ -47,7 +42,12 @@ final class Upstream {
      * @param waitMax how long the node may hold the request
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Request(String method, String target, byte[] body, Duration waitMax) {}
+    record Request(String method, String target, byte[] body, Duration waitMax) {
+
+        Connections.Use use() {
+            return body.length > 0 ? Connections.Use.REPORTS : Connections.Use.POLLS;
+        }
+    }
 
     /** Reads a successful answer. */
     interface Reader<T> {
@@ -62,10 +62,7 @@ final class Upstream {
     Upstream(ClientSettings settings, ProxySettings proxies) {
         this.settings = settings;
         this.route = ApiUrl.isLoopback(settings.url()) ? new Route.Direct() : proxies.routeTo(settings.url());
-        this.sockets = settings.authority() == null || ApiUrl.isPlain(settings.url())
-                ? null
-                : Authority.trusting("the authority of a client", settings.authority())
-                        .getSocketFactory();
+        this.connections = new Connections(settings);
     }
 
     URI url() {
@@ -79,10 +76,16 @@ final class Upstream {
             open.add(http);
             try {
                 return exchange(http, request, reader);
+            } catch (IOException e) {
+                http
+                        .disconnect(); // the JDK leaves a handshake open that has timed out, and the node would still
+                                       // compute it
+                throw e;
             } finally {
                 open.remove(http);
             }
         } catch (IOException e) {
+            connections.onUnanswered(request.use());
             throw unanswered(e);
         }
     }
@@ -120,14 +123,11 @@ final class Upstream {
 
     private HttpURLConnection prepare(Request request, String token) throws IOException {
         HttpURLConnection http = route.open(URI.create(url() + request.target()));
-        if (sockets != null && http instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(sockets);
-        }
+        connections.prepare(http, request.use(), request.waitMax());
         http.setRequestMethod(request.method());
         http.setInstanceFollowRedirects(false);
         http.setUseCaches(false);
         http.setConnectTimeout((int) CONNECT_MAX.toMillis());
-        http.setReadTimeout((int) request.waitMax().plus(MARGIN).toMillis());
         http.setRequestProperty("Accept", "*/*");
         http.setRequestProperty("Authorization", "Bearer " + token);
         if (request.body().length > 0) {
@@ -150,6 +150,7 @@ final class Upstream {
             }
         }
         int status = http.getResponseCode();
+        connections.onAnswer(http, request.use());
         if (status / 100 != 2) {
             throw failure(http, status);
         }
@@ -176,7 +177,16 @@ final class Upstream {
         if (status == 403 && detail != null) { // the node names only the first layer that is denied
             text += ". This client needs READ on each of " + String.join(", ", settings.layers());
         }
+        if (status == 503) {
+            return new RequestFailure(isNodeReady(http) ? RequestFailure.Kind.BUSY : RequestFailure.Kind.STALE, text);
+        }
         return REFUSALS.contains(status) ? RequestFailure.refused(text) : RequestFailure.unavailable(text);
+    }
+
+    /** False only if the node says so. */
+    static boolean isNodeReady(HttpURLConnection answer) {
+        String connection = answer.getHeaderField("Confab-Connection");
+        return connection == null || connection.equals("ready");
     }
 
     private String foreignAdvice() {
