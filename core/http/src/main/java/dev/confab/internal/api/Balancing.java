@@ -30,7 +30,7 @@ record Balancing(Node node, HttpHandler api) implements HttpHandler {
         if (connection == Connection.READY) {
             return response.with("Keep-Alive", KEEP_ALIVE);
         }
-        return response.status() == 503
+        return response.status() == 503 || response.headers().containsKey("Confab-Connection")
                 ? response.closing().with("Confab-Connection", connection.name().toLowerCase(Locale.ROOT))
                 : response.closing();
     }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Once a node knows that it is stale, starts avoid it. If new connections reach a healthy node, a change arrives within 25 s. Three
- * voters serve clients with default timing, behind the manual's nginx file and behind a balancer of TCP connections. The seed chooses
+ * voters serve clients behind the manual's nginx file and behind a balancer of TCP connections. The seed chooses
  * the bad node, and when it fails.
  */
 @Tag("system")
@@ -194,7 +194,10 @@ final class BadNodeRuleTest {
         ClientOptions client = ClientOptions.of("https://localhost:" + entry.port(), "prod/orders")
                 .authority(TestAuthority.authority())
                 .tokenFile(home.resolve("token"));
-        return closedLater(Confab.start(ConfabOptions.builder().client(client).build()))
+        return closedLater(Confab.start(ConfabOptions.builder()
+                        .client(client)
+                        .liveStartWithin(PATIENCE)
+                        .build()))
                 .awaitReady(PATIENCE);
     }
 

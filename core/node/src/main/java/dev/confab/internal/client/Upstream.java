@@ -77,9 +77,8 @@ final class Upstream {
             try {
                 return exchange(http, request, reader);
             } catch (IOException e) {
-                http
-                        .disconnect(); // the JDK leaves a handshake open that has timed out, and the node would still
-                                       // compute it
+                // The JDK leaves a handshake open that has timed out, and the node would still compute it.
+                disconnect(http);
                 throw e;
             } finally {
                 open.remove(http);
@@ -87,6 +86,11 @@ final class Upstream {
         } catch (IOException e) {
             connections.onUnanswered(request.use());
             throw unanswered(e);
+        } catch (RuntimeException e) {
+            if (isAborted) { // a disconnect from another thread clears fields that the JDK still uses
+                throw RequestFailure.unavailable("this client is closed");
+            }
+            throw e;
         }
     }
 
@@ -110,7 +114,13 @@ final class Upstream {
     /** Ends the requests that are under way, and refuses later ones. */
     void abort() {
         isAborted = true;
-        open.forEach(HttpURLConnection::disconnect);
+        open.forEach(this::disconnect);
+    }
+
+    private void disconnect(HttpURLConnection http) {
+        if (open.remove(http)) {
+            http.disconnect();
+        }
     }
 
     private String token() throws RequestFailure {
