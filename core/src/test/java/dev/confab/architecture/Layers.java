@@ -82,6 +82,8 @@ public final class Layers {
             Set.of("api", "flags", "json", "layers", "text", "write"),
             "dev.confab.cli.migrate",
             Set.of("api", "client", "directory", "format", "json", "layers", "state", "text"),
+            "dev.confab.cli.read",
+            Set.of("api", "http", "json", "layers", "state", "text"),
             "dev.confab.cli.types",
             Set.of("api", "format", "schema", "state", "text", "write"),
             "dev.confab.cli.agent",

@@ -4,17 +4,11 @@ import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.write.Approval;
-import dev.confab.internal.history.Backup;
-import dev.confab.internal.history.BackupFile;
-import dev.confab.internal.history.BackupScope;
+import dev.confab.internal.api.LocalBackup;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.node.ChosenCopy;
-import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.text.Escapes;
 import dev.confab.runtime.NewestCopy;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -61,12 +55,7 @@ final class BackupCommand extends MemberCommand {
                     .warn(
                             "followers have a newer copy than this backup; to take it, add --trust with their certificate's name");
         }
-        return write(NodeAccess.CONFAB.get().node(confab).history().availableBackup(spool()));
-    }
-
-    /** In a container, the place of the backup may be the only writable one. */
-    private Path spool() {
-        return Files.isWritable(BackupFile.TEMPORARY) ? BackupFile.TEMPORARY : file.resolveSibling(".");
+        return report(LocalBackup.write(file, confab));
     }
 
     private Report writeNewestCopy() {
@@ -78,19 +67,16 @@ final class BackupCommand extends MemberCommand {
             approval.confirm(
                     program().console(), "the trusted copy changes permissions", "Back it up with these permissions?");
         }
-        return write(((ChosenCopy) copy).content());
+        return report(LocalBackup.write(file, copy));
     }
 
-    private Report write(Backup backup) {
-        try (backup) {
-            BackupFile.write(file, backup);
-            long revision = backup.state().revision();
-            List<String> scope = BackupScope.describe(backup);
-            return Report.done(
-                            "revision " + revision + " is in " + file + "\n",
-                            Json.object("file", file.toString(), "revision", revision))
-                    .with(Escapes.lines(scope.stream()), Json.object("oldestRevision", backup.oldest(), "scope", scope))
-                    .withWarnings(backup.omissions());
-        }
+    private Report report(LocalBackup backup) {
+        return Report.done(
+                        "revision " + backup.revision() + " is in " + file + "\n",
+                        Json.object("file", file.toString(), "revision", backup.revision()))
+                .with(
+                        Escapes.lines(backup.scope().stream()),
+                        Json.object("oldestRevision", backup.oldestRevision(), "scope", backup.scope()))
+                .withWarnings(backup.omissions());
     }
 }

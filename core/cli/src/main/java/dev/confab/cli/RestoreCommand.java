@@ -5,7 +5,6 @@ import dev.confab.ConfabOptions;
 import dev.confab.cli.access.GrantTexts;
 import dev.confab.internal.backup.BackupLocation;
 import dev.confab.internal.json.Json;
-import dev.confab.internal.node.RecoveryResults;
 import dev.confab.runtime.Restored;
 import java.nio.file.Files;
 import java.util.List;
@@ -57,7 +56,7 @@ final class RestoreCommand extends ProgramCommand {
                     + "; mount it, or leave it out if the backups are lost");
         }
         Restored restored = Confab.restore(node.options(CopyOptions.addBackups(options, settings, backups)), file);
-        List<String> bounds = RecoveryResults.of(restored).historyBounds();
+        List<String> bounds = restored.historyBounds();
         return finish(Report.done(
                         "restored: " + restored.describe() + "\n",
                         Json.object(

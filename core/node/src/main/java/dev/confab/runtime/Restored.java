@@ -5,6 +5,7 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.internal.node.RecoveryResults;
 import dev.confab.rollout.RolloutPhase;
 import java.time.Instant;
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -29,6 +30,11 @@ public record Restored(long epoch, Head head, long oldest) {
     /** The time of the last commit that is kept. Later revocations and key rotations must be repeated. */
     public Instant asOf() {
         return RecoveryResults.of(this).asOf();
+    }
+
+    /** The least bounds that keep its history, such as {@code history.age=366d}; only those that the restore's options do not reach. */
+    public List<String> historyBounds() {
+        return RecoveryResults.of(this).historyBounds();
     }
 
     /** The whole account in one line. */

@@ -6,7 +6,6 @@ import dev.confab.cli.DiffContext;
 import dev.confab.cli.Failure;
 import dev.confab.cli.PastMoment;
 import dev.confab.cli.Report;
-import dev.confab.cli.Subtree;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.rollout.RolloutNotices;

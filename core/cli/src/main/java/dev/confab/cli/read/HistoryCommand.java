@@ -3,7 +3,6 @@ package dev.confab.cli.read;
 import dev.confab.cli.ClusterCommand;
 import dev.confab.cli.PastMoment;
 import dev.confab.cli.Report;
-import dev.confab.cli.Subtree;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.text.ShellLine;
 import java.time.Instant;

@@ -1,7 +1,6 @@
 package dev.confab.cli.read;
 
 import dev.confab.cli.Secrets;
-import dev.confab.cli.Subtree;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.history.AuditChange;

@@ -2,9 +2,9 @@ package dev.confab.cli.write;
 
 import dev.confab.cli.PastMoment;
 import dev.confab.cli.Report;
-import dev.confab.cli.Subtree;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.read.Subtree;
 import dev.confab.internal.api.message.WriteMessages.RollbackBody;
 import dev.confab.internal.text.ShellLine;
 import dev.confab.internal.write.ClientLists;

@@ -1,4 +1,4 @@
-package dev.confab.cli;
+package dev.confab.cli.read;
 
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
