@@ -1238,6 +1238,7 @@ components:
       pending: {$ref: '#/components/schemas/Texts'}, silent: {$ref: '#/components/schemas/Texts'},
       vanished: {$ref: '#/components/schemas/Texts', description: They stopped answering within the last hour without leaving.},
       restarts: {$ref: '#/components/schemas/Restarts'},
+      refusedClientsOf: {$ref: '#/components/schemas/Texts', description: The namespaces at or below the change whose clients were refused in the last 5 minutes.},
       clients: {description: Those whose layers the revisions touch; absent if there are none., type: object, additionalProperties: false,
         required: [applied, rejecting, pending, silent, restarts], properties: {
         applied: {$ref: '#/components/schemas/Texts'}, rejecting: {$ref: '#/components/schemas/TextsByName', description: With the reason.},
@@ -1246,6 +1247,7 @@ components:
         restarts: {$ref: '#/components/schemas/Restarts'}}},
       overSealed: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: 'Plaintext keys that override a sealed value, each with the layer of that value.'},
       hiddenKeysUnknown: {$ref: '#/components/schemas/Texts', description: 'The nodes of releases before 0.8.0, which cannot say what they hide.'},
+      hiddenKeysUnreported: {$ref: '#/components/schemas/Texts', description: The clients with too many keys to report all that they hide.},
       hiddenKeys: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: Among the keys whose last change was one of the revisions.}}}
     Restarts: {type: array, items: {allOf: [{$ref: '#/components/schemas/Restart'}], type: object, unevaluatedProperties: false, required: [node], properties: {
       node: {type: string}}}}
@@ -1260,6 +1262,7 @@ components:
     HiddenKeys: {type: object, additionalProperties: false, required: [hiddenKeys], properties: {
       overSealed: {type: array, items: {$ref: '#/components/schemas/Hidden'}, description: 'Plaintext keys that override a sealed value, each with the layer of that value.'},
       hiddenKeysUnknown: {$ref: '#/components/schemas/Texts', description: 'The nodes of releases before 0.8.0, which cannot say what they hide.'},
+      hiddenKeysUnreported: {$ref: '#/components/schemas/Texts', description: The clients with too many keys to report all that they hide.},
       hiddenKeys: {type: array, items: {$ref: '#/components/schemas/Hidden'}}}}
     Hidden: {description: Keys that one kind of source hides on the same nodes., type: object, additionalProperties: false,
       required: [namespace, cause, keys, nodes], properties: {

@@ -389,7 +389,7 @@ public final class Confab implements AutoCloseable {
             throw new IllegalArgumentException("a share must be > 0 and at most 1, like 0.99, was " + share);
         }
         Writes.requireWait(atMost);
-        return instance.calls().answer(() -> node().surveys().awaitApplied(revision, share, atMost));
+        return instance.calls().answer(() -> node().surveys().awaitApplied(revision, share, atMost, client -> true));
     }
 
     /**

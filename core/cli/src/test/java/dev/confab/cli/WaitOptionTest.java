@@ -109,6 +109,19 @@ final class WaitOptionTest {
     }
 
     @Test
+    void shouldOnlyWarnOfClientsThatCannotBeChecked() {
+        JsonObject all = JsonObject.parse("""
+        {"applied":["a"],"hiddenKeysUnreported":["web-1 (client)"],"refusedClientsOf":["prod/orders"]}""");
+
+        Report report = new AdoptionReport(all.as(AdoptionView.class), List.of("prod"), key -> true)
+                .after(Report.NOTHING, false);
+
+        assertThat(report.exitCode()).isZero();
+        assertThat(report.complaint())
+                .contains("hides the change: web-1 (client)", "warning: clients of prod/orders were refused");
+    }
+
+    @Test
     void shouldGiveOneLineForEachCause() {
         JsonObject all = JsonObject.parse("""
         {"applied":["a","b"],"rejecting":{"c":"size is no number","d":"size is no number"},

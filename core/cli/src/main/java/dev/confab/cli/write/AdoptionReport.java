@@ -142,6 +142,7 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                 lines,
                 "warning: these nodes are older than 0.8.0, and cannot say whether something hides the change: ",
                 adoption.hiddenKeysUnknown());
+        adoption.uncheckedClients().forEach(warning -> lines.add("warning: " + warning));
         addNodes(lines, "not applied yet by ", adoption.pending());
         addNodes(lines, "no answer from ", adoption.silent());
         addNodes(

@@ -8,8 +8,6 @@ import dev.confab.internal.api.message.NodeMessages.HiddenKeysView;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.usage.Answers;
 import dev.confab.internal.usage.Application;
-import dev.confab.internal.usage.Clients;
-import dev.confab.internal.usage.KnownClient;
 import dev.confab.internal.usage.RestartSurvey;
 import dev.confab.internal.watch.AdoptionOfClients;
 import dev.confab.rollout.Adoption;
@@ -19,13 +17,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Asks all nodes whether they have applied some revisions. */
@@ -45,7 +43,8 @@ final class AdoptionOperation {
         call.refreshWithoutTokenCheck(); // this node may have got the revisions only during the wait
         vanished.addAll(call.confab().vanishedNodes());
         names(nodes).forEach(vanished::remove);
-        HiddenKeysView hidden = HiddenKeyViews.ofRevisions(call, Set.copyOf(revisions(call)));
+        Map<String, Set<String>> changed = HiddenKeyViews.changedKeys(call, Set.copyOf(revisions(call)));
+        HiddenKeysView hidden = HiddenKeyViews.of(call, changed);
         Answers<List<PendingRestart>> running =
                 call.node().surveys().restarts(call::maySee).join();
         List<PendingRestarts.Key> restarts = RestartSurvey.listed(running).keys().stream()
@@ -62,8 +61,11 @@ final class AdoptionOperation {
                         .toList(),
                 Optional.of(hidden.hiddenKeys()),
                 hidden.hiddenKeysUnknown(),
+                hidden.hiddenKeysUnreported(),
                 hidden.overSealed(),
-                view(clients, unseen(call, running.clients()), restarts));
+                Optional.of(ClientOperations.refused(call, running.clients(), changed.keySet()))
+                        .filter(all -> !all.isEmpty()),
+                view(clients, restarts));
     }
 
     /** Combines the answers about several revisions; for each name the worst one counts. */
@@ -102,39 +104,30 @@ final class AdoptionOperation {
                 .flatMap(Collection::stream);
     }
 
-    /** The clients that the caller may not see. One that has gone since the wait stays in the answer, or its rejection would be lost. */
-    private static Set<String> unseen(Call call, Clients known) {
-        return known.all().stream()
-                .filter(client -> !call.maySee(client))
-                .map(KnownClient::name)
-                .collect(Collectors.toSet());
-    }
-
     /** Empty if there is no client that the caller may see. */
-    private static Optional<ClientAdoptionView> view(
-            Adoption clients, Set<String> unseen, List<PendingRestarts.Key> restarts) {
-        NavigableMap<String, String> rejecting = new TreeMap<>(clients.rejecting());
-        rejecting.keySet().removeAll(unseen);
+    private static Optional<ClientAdoptionView> view(Adoption clients, List<PendingRestarts.Key> restarts) {
         return Optional.of(new ClientAdoptionView(
-                        without(unseen, clients.applied()),
-                        rejecting,
-                        without(unseen, clients.pending()),
-                        without(unseen, clients.silent()),
+                        clients.applied(),
+                        clients.rejecting(),
+                        clients.pending(),
+                        clients.silent(),
                         restarts.stream()
                                 .filter(key -> Application.isClient(key.node()))
                                 .toList()))
                 .filter(view -> view.count() > 0);
     }
 
-    private static List<String> without(Set<String> unseen, List<String> names) {
-        return names.stream().filter(name -> !unseen.contains(name)).toList();
+    private static CompletableFuture<Adoption> await(Call call, long revision, Duration time) {
+        if (revision < 1) {
+            throw new IllegalArgumentException("a revision must be >= 1, was " + revision);
+        }
+        return call.node().surveys().awaitApplied(revision, 1, time, call::maySee);
     }
 
     /** A node answers for an older revision at once, maybe with a rejection that the newest is about to end. So it is asked again after that. */
     private static List<Adoption> ask(Call call, Duration time) {
         long beginNanos = System.nanoTime();
-        List<Adoption> first =
-                joinAll(revisions(call).stream().map(revision -> call.confab().awaitApplied(revision, 1, time)));
+        List<Adoption> first = joinAll(revisions(call).stream().map(revision -> await(call, revision, time)));
         Adoption newest = Collections.max(first, Comparator.comparingLong(Adoption::revision));
         Duration rest = Collections.max(List.of(SECOND_ROUND_MIN, time.minusNanos(System.nanoTime() - beginNanos)));
         return joinAll(first.stream()
@@ -142,8 +135,7 @@ final class AdoptionOperation {
                                 || (one.rejecting().isEmpty()
                                         && one.clients().rejecting().isEmpty())
                         ? CompletableFuture.completedFuture(one)
-                        : call.confab()
-                                .awaitApplied(one.revision(), 1, rest)
+                        : await(call, one.revision(), rest)
                                 .thenApply(again -> AdoptionOfClients.attach(
                                         withoutOutdatedRejections(one, again, newest),
                                         withoutOutdatedRejections(one.clients(), again.clients(), newest.clients())))));

@@ -37,7 +37,7 @@ record Authenticator(Confab confab, Node node, FileTokens tokens, Operations ope
     /** Anybody can send any path, so only a name that the store has gets into the status and the log. */
     private String polledNamespace(Request request) {
         String name = request.path().substring(POLL_PATH.length());
-        return node.replica().state().hasHadKeys(name) ? name : "a namespace without keys";
+        return node.replica().state().hasHadKeys(name) ? name : ClientPolls.UNKNOWN_NAMESPACE;
     }
 
     private CompletableFuture<Response> authenticateAndAnswer(Request request) {

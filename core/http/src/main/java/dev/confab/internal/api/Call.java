@@ -34,6 +34,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.UnsupportedCharsetException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -229,8 +230,12 @@ final class Call {
 
     /** Whether it may learn of that client: it may read the client's own namespace, or its writes can reach the client. */
     boolean maySee(KnownClient client) {
-        return mayRead(client.layers().get(0))
-                || client.layers().stream()
+        return maySeeClientWith(client.layers());
+    }
+
+    boolean maySeeClientWith(List<String> layers) {
+        return mayRead(layers.get(0))
+                || layers.stream()
                         .anyMatch(layer ->
                                 caller.denial(state, Right.WRITE, layer).isEmpty());
     }

@@ -11,6 +11,8 @@ import dev.confab.internal.usage.Clients;
 import dev.confab.internal.usage.KnownClient;
 import dev.confab.internal.usage.RejectedRevision;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +61,15 @@ final class ClientOperations {
                 client.summary().restarts().stream()
                         .map(one -> new RestartView(one.namespace(), one.key(), one.bean()))
                         .toList());
+    }
+
+    /** The namespaces of the refused clients that have one of those layers, as far as the caller may see them. Added layers are unknown. */
+    static List<String> refused(Call call, Clients found, Collection<String> layers) {
+        return found.refused().stream()
+                .map(LayerList::usual)
+                .filter(usual -> !Collections.disjoint(usual, layers) && call.maySeeClientWith(usual))
+                .map(usual -> usual.get(0))
+                .toList();
     }
 
     /** Notes, not problems: whoever has a token can send a report, and must not fail the cluster's check with it. */

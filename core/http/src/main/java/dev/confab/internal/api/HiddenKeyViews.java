@@ -35,8 +35,8 @@ final class HiddenKeyViews {
         return of(call, Map.of(namespace, call.state().namespace(namespace).keys()));
     }
 
-    /** For the keys whose last change was one of those commits. */
-    static HiddenKeysView ofRevisions(Call call, Set<Long> revisions) {
+    /** The readable keys whose last change was one of those commits, by namespace. */
+    static Map<String, Set<String>> changedKeys(Call call, Set<Long> revisions) {
         long oldest = Collections.min(revisions);
         Map<String, Set<String>> keys = new TreeMap<>();
         for (String name : call.state().namespaceNames()) {
@@ -46,7 +46,7 @@ final class HiddenKeyViews {
             }
         }
         keys.values().removeIf(Set::isEmpty);
-        return of(call, keys);
+        return keys;
     }
 
     private static Set<String> changedBy(Set<Long> revisions, Namespace namespace) {
@@ -73,6 +73,7 @@ final class HiddenKeyViews {
         return new HiddenKeysView(
                 views(nodesByKey(call, result.findings(), Finding::keys)),
                 result.outdated(),
+                Optional.of(result.incomplete()).filter(all -> !all.isEmpty()),
                 Optional.of(views(nodesByKey(call, result.findings(), Finding::overSealed)))
                         .filter(all -> !all.isEmpty()));
     }

@@ -2,6 +2,7 @@ package dev.confab.internal.api;
 
 import dev.confab.access.Grant;
 import dev.confab.internal.api.message.HiddenView;
+import dev.confab.internal.api.message.NodeMessages;
 import dev.confab.internal.api.message.NodeMessages.HiddenKeysView;
 import dev.confab.internal.api.message.UptakeView;
 import dev.confab.internal.api.message.UptakeView.Note;
@@ -67,7 +68,9 @@ final class NamespaceUptake {
         hidden.forEach(view -> addKeys(view, Verdict.HIDDEN, "by the "));
         unchecked.addAll(rejections.join().missing());
         unchecked.addAll(call.confab().vanishedNodes());
-        return new UptakeView(notes(), List.copyOf(rows));
+        List<String> refused = ClientOperations.refused(
+                call, rejections.join().clients(), List.of(values.namespaces().get(0)));
+        return new UptakeView(notes(refused), List.copyOf(rows));
     }
 
     /** One question for each layer, since the keys of a question are limited. */
@@ -123,10 +126,10 @@ final class NamespaceUptake {
         }
     }
 
-    private List<Note> notes() {
+    private List<Note> notes(List<String> refused) {
         List<Note> notes = new ArrayList<>();
         if (rows.isEmpty()) {
-            Tone tone = unchecked.isEmpty() && rejectingOthers.isEmpty() ? Tone.GOOD : Tone.INFO;
+            Tone tone = unchecked.isEmpty() && rejectingOthers.isEmpty() && refused.isEmpty() ? Tone.GOOD : Tone.INFO;
             notes.add(tone.note(
                     "No application reports that it rejects or hides one of these values, or waits for a restart."));
         } else if (rows.size() == ROWS_MAX) {
@@ -138,6 +141,9 @@ final class NamespaceUptake {
         }
         if (!unchecked.isEmpty()) {
             notes.add(Tone.WARN.note(NameList.of(unchecked) + " gave no answer, or only a part. See Cluster."));
+        }
+        if (!refused.isEmpty()) {
+            notes.add(Tone.WARN.note("Warning: " + NodeMessages.refusalWarning(refused) + "."));
         }
         return notes;
     }

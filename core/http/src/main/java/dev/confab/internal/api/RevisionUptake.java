@@ -66,6 +66,7 @@ final class RevisionUptake {
             notes.add(Tone.INFO.note(counted(adoption.hiddenKeysUnknown().size(), "node")
                     + " of a release before 0.8.0 cannot say whether something hides the change."));
         }
+        adoption.uncheckedClients().forEach(text -> notes.add(Tone.WARN.note("Warning: " + text + ".")));
         return notes;
     }
 

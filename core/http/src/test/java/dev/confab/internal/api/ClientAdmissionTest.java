@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -106,6 +107,56 @@ final class ClientAdmissionTest {
 
             assertThat(status()).doesNotContain(laptop.status().node());
         }
+    }
+
+    @Test
+    void shouldWarnOfRefusedClientsOnlyThoseWhoseWriteTheyMissAndWhoMaySeeThem() throws IOException {
+        admit(LINE, "prod/orders");
+        write("prod/billing/size");
+        orders.send("GET excerpts/prod/billing").is("403 denied");
+        String ofParent = write("prod/size");
+
+        assertThat(admin.send("GET adoption" + ofParent).text()).contains("\"refusedClientsOf\":[\"prod/billing\"]");
+        assertThat(admin.send("GET arrival" + ofParent).text()).contains("clients of prod/billing");
+        assertThat(admin.send("GET uptake/prod/billing").text())
+                .contains("clients of prod/billing")
+                .doesNotContain("good");
+        assertThat(orders.send("GET adoption" + ofParent).is("200").text()).doesNotContain("billing");
+        assertThat(admin.send("GET adoption" + write("prod/orders/other"))
+                        .is("200")
+                        .text())
+                .doesNotContain("billing");
+        assertThat(admin.send("GET uptake/prod/orders").is("200").text()).doesNotContain("billing");
+    }
+
+    @Test
+    void shouldSayThatAClientHasTooManyKeysToReportWhatItHides() throws IOException {
+        admit(LINE, "prod/orders");
+        for (int batch = 0; batch < 15; batch++) {
+            String prefix = "k".repeat(200) + batch + "x";
+            IntStream.range(0, 100)
+                    .mapToObj(i -> gateway.map("prod/orders").put(prefix + i, "1"))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+        ClientOptions options = ClientOptions.of("http://127.0.0.1:" + orders.port(), "prod/orders")
+                .tokenFile(home.resolve("orders.token"));
+
+        try (Confab pod = client("pod-1", options)) {
+            until(() -> status().contains(pod.status().node()));
+            String hidden = write("prod/size");
+
+            assertThat(admin.send("GET adoption" + hidden).text())
+                    .contains("\"hiddenKeysUnreported\":[\"pod-1 (client)\"]");
+            assertThat(admin.send("GET arrival" + hidden).text()).contains("too many keys");
+        }
+    }
+
+    /** Returns the query that waits for it. */
+    private String write(String path) {
+        admin.send("PUT keys/" + path + " 1").is("200");
+        gateway.sync().join();
+        return "?wait=10s&revision=" + gateway.token().revision();
     }
 
     private static Confab client(String name, ClientOptions options) {

@@ -37,30 +37,29 @@ final class ClientOperationsTest extends SharedCluster {
 
     @Test
     void shouldDescribeAClientWithoutCallingItAProblem() throws IOException {
-        ClientReport report = report("web", OWN);
-        long revision =
-                served.voter.map("prod/team").put("reported", "1").join().revision();
+        long revision = write("prod/team", "reported");
+        ClientReport report = upToDate(report("web", OWN));
 
         assertThat(post(admin, report)).isEqualTo(200);
         String status = admin.send("GET status").is("200").text();
-        String adoption = admin.send("GET adoption?wait=300ms&revision=" + revision)
+        String adoption = admin.send("GET adoption?wait=10s&revision=" + revision)
                 .is("200")
                 .text();
         assertThat(post(admin, report.asGoodbye())).isEqualTo(200);
 
         assertThat(status).contains("\"principal\":\"token:admin\"", "\"rejections\":[\"two\\nlines\"]");
         assertThat(TestJson.parse(status).texts("problems")).noneMatch(problem -> problem.contains("lines"));
-        assertThat(adoption).contains("\"silent\":[\"web\"]");
+        assertThat(adoption).contains("\"applied\":[\"web\"]");
         assertThat(admin.send("GET status").text()).doesNotContain("\"clients\"");
     }
 
     @Test
     void shouldNameAClientOnlyToThoseWhoReadItsNamespaceOrWriteALayer() throws IOException {
-        ClientReport neighbour =
-                hiding("prod", "shared", report("neighbour", "prod/neighbour", "prod/team", "prod", "global"));
-        ClientReport own = report("own", "prod/orders", "prod", "global");
-        long revision = served.voter.map("prod").put("shared", "1").join().revision();
-        String request = "GET adoption?wait=300ms&revision=" + revision;
+        long revision = write("prod", "shared");
+        ClientReport neighbour = upToDate(
+                hiding("prod", "shared", report("neighbour", "prod/neighbour", "prod/team", "prod", "global")));
+        ClientReport own = upToDate(report("own", "prod/orders", "prod", "global"));
+        String request = "GET adoption?wait=10s&revision=" + revision;
 
         assertThat(List.of(post(admin, neighbour), post(served.orders, own))).containsOnly(200);
         String ofReader = served.orders.send(request).is("200").text();
@@ -69,8 +68,8 @@ final class ClientOperationsTest extends SharedCluster {
         assertThat(List.of(post(admin, neighbour.asGoodbye()), post(served.orders, own.asGoodbye())))
                 .containsOnly(200);
 
-        assertThat(ofReader).contains("\"silent\":[\"own\"]").doesNotContain("neighbour");
-        assertThat(ofWriter).contains("\"silent\":[\"neighbour\"]");
+        assertThat(ofReader).contains("\"applied\":[\"own\"]").doesNotContain("neighbour");
+        assertThat(ofWriter).contains("\"applied\":[\"neighbour\"]");
         assertThat(ofAdmin).contains("neighbour (client)");
     }
 
@@ -78,9 +77,7 @@ final class ClientOperationsTest extends SharedCluster {
     void shouldFindAReportOnANodeThatHadNoneWhenTheWaitBegan() throws IOException {
         ClientReport before = report("moved", OWN);
         long revision = served.voter.map("prod/team").put("moved", "1").join().revision();
-        Token position = served.voter.token();
-        ClientReport after =
-                new ClientReport(before.id(), 2, before.name(), position, position, before.summary(), before.keys());
+        ClientReport after = upToDate(before);
         assertThat(post(admin, before)).isEqualTo(200);
 
         var wait = served.voter.awaitApplied(revision, 1, PATIENCE);
@@ -99,15 +96,55 @@ final class ClientOperationsTest extends SharedCluster {
         assertThat(post(admin, report("orphan", "prod/team"))).isEqualTo(400);
     }
 
+    @Test
+    void shouldNotNameAnotherTeamsClientThatClosesDuringTheWait() throws IOException {
+        long revision = write("prod", "first");
+        ClientReport neighbour = upToDate(report("leaving", "prod/neighbour", "prod", "global"));
+        assertThat(post(admin, neighbour)).isEqualTo(200);
+
+        var wait = served.orders.start("GET adoption?wait=10s&revision=" + revision + "&revision=" + (revision + 1));
+        admin.send("GET adoption?wait=10s&revision=" + revision).is("200"); // as long as the first half of that wait
+        assertThat(post(admin, neighbour.asGoodbye())).isEqualTo(200);
+        write("prod", "second");
+
+        assertThat(wait.join().is("200").text()).doesNotContain("leaving");
+    }
+
+    @Test
+    void shouldMaskASecretThatARejectionQuotes() throws IOException {
+        String rejection = "db.password@1 of prod/team is not taken: ";
+        ClientReport report =
+                report("quoting", new RejectedRevision(0, "db.password", rejection + "hunter2 is short"), OWN);
+
+        assertThat(post(admin, report)).isEqualTo(200);
+        String plain = admin.send("GET status").is("200").text();
+        String masked = admin.send("GET status?masked=true").is("200").text();
+        assertThat(post(admin, report.asGoodbye())).isEqualTo(200);
+
+        assertThat(plain).contains("hunter2");
+        assertThat(masked).contains(rejection, "quoting").doesNotContain("hunter2");
+    }
+
+    /** Returns the revision, once the serving node has it. */
+    private static long write(String namespace, String key) {
+        var written = served.voter.map(namespace).put(key, "1");
+        applied(written);
+        return written.join().revision();
+    }
+
+    /** The client's next report, which has applied all, so that no wait ends by its timeout. */
+    private static ClientReport upToDate(ClientReport report) {
+        Token position = served.voter.token();
+        return new ClientReport(report.id(), 2, report.name(), position, position, report.summary(), report.keys());
+    }
+
     private static ClientReport report(String name, String... layers) {
-        ClientSummary summary = new ClientSummary(
-                "",
-                List.of(layers),
-                List.of(new RejectedRevision(0, "a", "two\nlines")),
-                List.of(),
-                false,
-                "",
-                Optional.empty());
+        return report(name, new RejectedRevision(0, "a", "two\nlines"), layers);
+    }
+
+    private static ClientReport report(String name, RejectedRevision rejected, String... layers) {
+        ClientSummary summary =
+                new ClientSummary("", List.of(layers), List.of(rejected), List.of(), false, "", Optional.empty());
         ByteBuffer noKeys = ByteBuffer.allocate(0);
         ClientReport goodbye = new ClientReport(
                         name.hashCode(), 1, PeerId.of(name), Token.NOWHERE, Token.NOWHERE, summary.encode(), noKeys)

@@ -16,6 +16,9 @@ import java.util.function.LongSupplier;
 
 /** Counts the polls of clients at this node. A client that is locked out cannot report, so its refused polls are its only trace. Thread-safe. */
 public final class ClientPolls {
+    /** Stands for any name that the store does not have. */
+    public static final String UNKNOWN_NAMESPACE = "a namespace without keys";
+
     /** For each reason. Refusals of further namespaces are only counted. */
     static final int NAMESPACES_MAX = 100;
 
@@ -53,7 +56,7 @@ public final class ClientPolls {
         }
     }
 
-    ClientPolls(String node, LongSupplier nanoTime) {
+    public ClientPolls(String node, LongSupplier nanoTime) {
         this.node = node;
         this.nanoTime = nanoTime;
     }
@@ -84,6 +87,15 @@ public final class ClientPolls {
     /** Since the node's start. */
     public synchronized long refused(Refusal why) {
         return totals.getOrDefault(why, 0L);
+    }
+
+    /** The namespaces of the recent refusals. */
+    public synchronized List<String> refusedNamespaces() {
+        return Arrays.stream(Refusal.values())
+                .flatMap(why -> recent(why).keySet().stream())
+                .filter(namespace -> !namespace.equals(UNKNOWN_NAMESPACE))
+                .distinct()
+                .toList();
     }
 
     /** One note for each reason with recent refusals, which names the latest first. */

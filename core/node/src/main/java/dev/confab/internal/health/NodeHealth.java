@@ -41,7 +41,8 @@ public final class NodeHealth extends Health {
             VoterLifecycle voterLifecycle,
             ConnectionMonitor connection,
             SeedContacts contacts,
-            LeaderReachability leader) {
+            LeaderReachability leader,
+            ClientPolls polls) {
         super(
                 context.options(),
                 context.threads().supervisor(),
@@ -54,7 +55,7 @@ public final class NodeHealth extends Health {
         this.others = new OtherMembers(options.node());
         this.contacts = contacts;
         this.leader = leader;
-        this.api = new ApiHealth(new ClientPolls(options.node().name(), System::nanoTime));
+        this.api = new ApiHealth(polls);
         this.transport = context.transport();
         this.certificateProblems = new CertificateProblems(options.node(), transport, this::voting, System::nanoTime);
         this.staleView = new StaleViewProblem(options.isReplaceable(), this::isStale, System::nanoTime);

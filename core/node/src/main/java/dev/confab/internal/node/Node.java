@@ -8,6 +8,7 @@ import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.gossip.transport.ShortLivedThread;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.health.ApiHealth;
+import dev.confab.internal.health.ClientPolls;
 import dev.confab.internal.health.Health;
 import dev.confab.internal.health.LeaderChanges;
 import dev.confab.internal.health.LeaderReachability;
@@ -111,7 +112,9 @@ public final class Node extends Instance {
         this.readiness = network.readiness;
         this.context = network.context(
                 clock, threads, local, !isObserver && !options.nodeMetadata().isAgent());
-        Applications applications = new Applications(context, network.survey, System::nanoTime);
+        ClientPolls polls = new ClientPolls(options.node().name(), System::nanoTime);
+        Applications applications =
+                new Applications(context, network.survey, polls::refusedNamespaces, System::nanoTime);
         this.rollouts = new NodeRollouts(
                 context, reads, applications, () -> voting.join().isVoting(), System::nanoTime);
         this.writing = new Writing(context, reads, random, this::allShown);
@@ -127,7 +130,8 @@ public final class Node extends Instance {
                 agreement.lifecycle,
                 network.connection,
                 network.contacts,
-                new LeaderReachability(context, cluster::isVoter, cluster::leader, writing.writer, System::nanoTime));
+                new LeaderReachability(context, cluster::isVoter, cluster::leader, writing.writer, System::nanoTime),
+                polls);
         this.liveness = new Liveness(threads.supervisor(), nodeHealth::mayHaveOnlyCopy, random, System::nanoTime);
         this.missingLayers = new MissingLayers(
                 this,

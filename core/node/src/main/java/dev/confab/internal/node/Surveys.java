@@ -86,8 +86,10 @@ public final class Surveys {
                 System::nanoTime);
     }
 
-    public CompletableFuture<Adoption> awaitApplied(long revision, double share, Duration atMost) {
-        return onLoop(() -> adoption.await(revision, share, atMost));
+    /** Takes a test that selects the clients. */
+    public CompletableFuture<Adoption> awaitApplied(
+            long revision, double share, Duration atMost, Predicate<KnownClient> isWanted) {
+        return onLoop(() -> adoption.await(revision, share, atMost, isWanted));
     }
 
     public CompletableFuture<Usage> usage(String namespace) {
@@ -125,7 +127,7 @@ public final class Surveys {
     public CompletableFuture<HidingSurvey.Result> hiddenKeys(
             Map<String, ? extends Collection<String>> keys, Predicate<KnownClient> isWanted) {
         if (keys.isEmpty()) {
-            return CompletableFuture.completedFuture(new HidingSurvey.Result(List.of(), List.of(), List.of()));
+            return CompletableFuture.completedFuture(HidingSurvey.Result.NONE);
         }
         List<HidingSurvey.Keys> asked = HidingSurvey.examined(keys);
         return onLoop(() -> hiding.ask(asked, isWanted));

@@ -22,6 +22,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 
 /** Finds out who has applied a revision: asks all nodes, then again those that have not, and each time about clients. Confined to the node loop. */
 public final class AdoptionSurvey {
@@ -71,9 +72,10 @@ public final class AdoptionSurvey {
                 .orElse("");
     }
 
-    /** See {@code Confab.awaitApplied}. */
-    public CompletableFuture<Adoption> await(long revision, double share, Duration atMost) {
-        Wait wait = new Wait(revision, share);
+    /** See {@code Confab.awaitApplied}. Leaves out the clients that are not wanted. */
+    public CompletableFuture<Adoption> await(
+            long revision, double share, Duration atMost, Predicate<KnownClient> isWanted) {
+        Wait wait = new Wait(revision, share, isWanted);
         SerialExecutor.Timer timeout = context.threads().later(atMost, wait::finish);
         wait.ask(PAUSE_MIN);
         return wait.done.whenComplete((adoption, failure) -> timeout.cancel());
@@ -83,6 +85,7 @@ public final class AdoptionSurvey {
 
         private final long revision;
         private final double share;
+        private final Predicate<KnownClient> isWanted;
         private final Set<PeerId> awaited = new HashSet<>();
         private final Set<PeerId> pending = new HashSet<>();
         private final List<String> applied = new ArrayList<>();
@@ -91,9 +94,10 @@ public final class AdoptionSurvey {
         private final long beginNanos = applications.nanoTime();
         private ClientAdoption ofClients;
 
-        Wait(long revision, double share) {
+        Wait(long revision, double share, Predicate<KnownClient> isWanted) {
             this.revision = revision;
             this.share = share;
+            this.isWanted = isWanted;
             this.ofClients = new ClientAdoption(context.replica(), revision, Clients.NONE);
             context.gossip()
                     .applications()
@@ -145,10 +149,15 @@ public final class AdoptionSurvey {
             }
             return applications
                     .clients(Question.ALL_NAMESPACES, Question.Detail.SUMMARY)
-                    .thenApply(found -> {
-                        ofClients = new ClientAdoption(context.replica(), revision, found);
-                        return ofClients.isSettled(share, Duration.ofNanos(applications.nanoTime() - beginNanos));
-                    });
+                    .thenApplyAsync(
+                            found -> found.only(isWanted), context.threads().checks())
+                    .thenApplyAsync(
+                            found -> {
+                                ofClients = new ClientAdoption(context.replica(), revision, found);
+                                return ofClients.isSettled(
+                                        share, Duration.ofNanos(applications.nanoTime() - beginNanos));
+                            },
+                            context.threads().loop());
         }
 
         private void onAnswer(PeerId node, byte[] answer) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** The one view of the running applications, whether they are nodes or clients. Confined to the node loop, except for {@link #reports}. */
 public final class Applications {
@@ -20,12 +21,14 @@ public final class Applications {
     private final ClientSurvey clients;
     private final LongSupplier nanoTime;
 
-    public Applications(NodeContext context, Survey survey, LongSupplier nanoTime) {
+    /** The supplier returns, on any thread, the namespaces whose clients this node has refused lately. */
+    public Applications(NodeContext context, Survey survey, Supplier<List<String>> refused, LongSupplier nanoTime) {
         this.context = context;
         this.nanoTime = nanoTime;
         this.reports = new ClientReports(nanoTime);
-        this.nodes = new MarkedSurvey(survey, reports);
-        this.clients = new ClientSurvey(context, survey, nodes, reports);
+        this.nodes = new MarkedSurvey(
+                survey, () -> !reports.isEmpty() || !refused.get().isEmpty());
+        this.clients = new ClientSurvey(context, survey, nodes, reports, refused);
     }
 
     /** Asks all nodes, and reads the reports of all clients. The future completes off the loop. */

@@ -24,10 +24,13 @@ import java.util.function.BinaryOperator;
 @SuppressWarnings({"ByteBufferBackingArray", "IdentityHashMapUsage"}) // each part wraps a whole array, and is shared
 final class ClientAnswers {
 
+    /** @param refused the namespaces of recently refused polls; a node of 0.8.0 neither sends nor reads them */
+    record Answer(List<Held> reports, List<String> refused) {}
+
     private ClientAnswers() {}
 
     /** @param namespaces selects the clients by their layers; all if it is empty */
-    static byte[] encode(List<Held> all, Set<String> namespaces, Detail detail) {
+    static byte[] encode(List<Held> all, List<String> refused, Set<String> namespaces, Detail detail) {
         Map<ByteBuffer, Boolean> isWanted = new IdentityHashMap<>();
         List<Held> wanted = all.stream()
                 .filter(held -> namespaces.isEmpty()
@@ -45,6 +48,7 @@ final class ClientAnswers {
                     report.withParts(report.summary(), detail == Detail.WITH_KEYS ? report.keys() : noKeys)
                             .write(writer, (same, part) -> writePart(same, part, numbers));
                 })
+                .writeList(refused, WireWriter::writeString)
                 .toBytes();
     }
 
@@ -58,14 +62,19 @@ final class ClientAnswers {
         }
     }
 
-    static List<Held> decode(byte[] answer) {
+    static Answer decode(byte[] answer) {
         WireReader reader = WireReader.of(answer);
         List<ByteBuffer> parts = new ArrayList<>();
-        return reader.readList(answer.length, () -> {
+        List<Held> reports = reader.readList(answer.length, () -> {
             String principal = reader.readString(answer.length);
             Duration age = Duration.ofMillis(reader.readVarLong());
             return new Held(principal, ClientReport.read(reader, () -> readPart(reader, parts)), age);
         });
+        return new Answer(
+                reports,
+                reader.remaining() > 0
+                        ? reader.readList(answer.length, () -> reader.readString(answer.length))
+                        : List.of());
     }
 
     private static ByteBuffer readPart(WireReader reader, List<ByteBuffer> parts) {

@@ -39,7 +39,11 @@ public final class ClientKeys {
                 layer -> stored.put(layer, reads.stableState().namespace(layer).keys()));
         List<KeyReads> byLayer =
                 layers.stream().map(layer -> KeyReads.of(reads, layer)).toList();
-        ByteBuffer whole = new ClientKeys(byLayer, HidingSurvey.find(reads, HidingSurvey.examined(stored))).encode();
+        List<HidingSurvey.Keys> examined = HidingSurvey.examined(stored);
+        boolean areAllExamined =
+                examined.stream().mapToInt(keys -> keys.names().size()).sum()
+                        == stored.values().stream().mapToInt(Set::size).sum();
+        ByteBuffer whole = new ClientKeys(byLayer, HidingSurvey.find(reads, examined), areAllExamined).encode();
         return whole.capacity() <= bytesMax
                 ? whole
                 : new ClientKeys(Collections.nCopies(layers.size(), KeyReads.ALL), NONE.hiding, false).encode();
@@ -50,7 +54,7 @@ public final class ClientKeys {
         return layer >= 0 && layer < byLayer.size() ? byLayer.get(layer) : KeyReads.NONE;
     }
 
-    /** False if they exceeded their size. A client of 0.8.0 does not say so. */
+    /** False if hidden keys may be missing, because there were too many to examine or to send. A client of 0.8.0 does not say so. */
     boolean isComplete() {
         return isComplete;
     }

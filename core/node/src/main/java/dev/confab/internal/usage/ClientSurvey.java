@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Collects the reports of clients from the nodes that hold any. Confined to the node loop. */
 final class ClientSurvey {
@@ -24,7 +25,12 @@ final class ClientSurvey {
     private final MarkedSurvey nodes;
 
     /** Also answers other nodes. */
-    ClientSurvey(NodeContext context, Survey survey, MarkedSurvey nodes, ClientReports reports) {
+    ClientSurvey(
+            NodeContext context,
+            Survey survey,
+            MarkedSurvey nodes,
+            ClientReports reports,
+            Supplier<List<String>> refused) {
         this.context = context;
         this.survey = survey;
         this.nodes = nodes;
@@ -33,7 +39,7 @@ final class ClientSurvey {
             Set<String> namespaces = Set.copyOf(question.readList(max, () -> question.readString(max)));
             Detail detail = question.readBoolean() ? Detail.WITH_KEYS : Detail.SUMMARY;
             return CompletableFuture.supplyAsync(
-                    () -> ClientAnswers.encode(reports.all(), namespaces, detail),
+                    () -> ClientAnswers.encode(reports.all(), refused.get(), namespaces, detail),
                     context.threads().checks());
         });
     }
@@ -45,19 +51,22 @@ final class ClientSurvey {
             return CompletableFuture.completedFuture(Clients.NONE);
         }
         SortedSet<String> silent = new TreeSet<>(unanswered().silentNodes());
+        SortedSet<String> refused = new TreeSet<>();
         List<Held> held = new ArrayList<>();
         byte[] question = WireWriter.create()
                 .writeList(namespaces, WireWriter::writeString)
                 .writeBoolean(detail == Detail.WITH_KEYS)
                 .toBytes();
         return survey.ask(holders, SUBJECT, question, (node, answer) -> {
-                    held.addAll(ClientAnswers.decode(answer));
+                    ClientAnswers.Answer decoded = ClientAnswers.decode(answer);
+                    held.addAll(decoded.reports());
+                    refused.addAll(decoded.refused());
                     silent.remove(node.name());
                 })
                 .thenApplyAsync(
                         outdated -> ClientAnswers.merge(held), context.threads().checks())
                 .thenApplyAsync(
-                        clients -> new Clients(clients, List.copyOf(silent)),
+                        clients -> new Clients(clients, List.copyOf(silent), List.copyOf(refused)),
                         context.threads().loop());
     }
 

@@ -1,6 +1,7 @@
 package dev.confab.internal.usage;
 
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -8,10 +9,19 @@ import java.util.stream.Stream;
  *
  * @param all sorted by name, without those that have said goodbye
  * @param silentNodes those that hold reports, and did not answer
+ * @param refused the namespaces whose clients were refused lately, and so cannot report; sorted
  */
-public record Clients(List<KnownClient> all, List<String> silentNodes) {
+public record Clients(List<KnownClient> all, List<String> silentNodes, List<String> refused) {
 
     public static final Clients NONE = new Clients(List.of(), List.of());
+
+    public Clients(List<KnownClient> all, List<String> silentNodes) {
+        this(all, silentNodes, List.of());
+    }
+
+    Clients only(Predicate<KnownClient> isWanted) {
+        return new Clients(all.stream().filter(isWanted).toList(), silentNodes, refused);
+    }
 
     Clients withSilent(List<String> nodes) {
         return new Clients(
@@ -19,7 +29,8 @@ public record Clients(List<KnownClient> all, List<String> silentNodes) {
                 Stream.concat(silentNodes.stream(), nodes.stream())
                         .distinct()
                         .sorted()
-                        .toList());
+                        .toList(),
+                refused);
     }
 
     /** Those that are not silent. */

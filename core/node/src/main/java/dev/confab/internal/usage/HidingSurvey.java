@@ -42,9 +42,14 @@ public final class HidingSurvey {
      * The answers.
      *
      * @param outdated the nodes whose release does not know the question
-     * @param unchecked all that gave no answer, also those
+     * @param incomplete the clients whose reports cover only some keys, or none
+     * @param unchecked all that gave no full answer, also those
      */
-    public record Result(List<Finding> findings, List<String> outdated, List<String> unchecked) {}
+    public record Result(
+            List<Finding> findings, List<String> outdated, List<String> incomplete, List<String> unchecked) {
+
+        public static final Result NONE = new Result(List.of(), List.of(), List.of(), List.of());
+    }
 
     /** Also answers other nodes. */
     public HidingSurvey(NodeContext context, ReadPath reads, Applications applications) {
@@ -108,7 +113,19 @@ public final class HidingSurvey {
         List<Finding> findings = answers.groups().stream()
                 .map(group -> new Finding(group.answer().keys(), group.answer().overSealed(), group.names()))
                 .toList();
-        return new Result(findings, answers.missing(Answers.Gap.OUTDATED), answers.missing());
+        List<String> incomplete = answers.groups().stream()
+                .flatMap(group -> group.applications().stream())
+                .filter(one -> one.client()
+                        .filter(client -> !client.keys().isComplete())
+                        .isPresent())
+                .map(Application::name)
+                .sorted()
+                .toList();
+        return new Result(
+                findings,
+                answers.missing(Answers.Gap.OUTDATED),
+                incomplete,
+                Stream.concat(answers.missing().stream(), incomplete.stream()).toList());
     }
 
     /** A client reports on all its stored keys. Its finding has those that were asked about. */
@@ -134,9 +151,7 @@ public final class HidingSurvey {
             Map<String, Set<String>> names = new HashMap<>();
             Predicate<HiddenKey> isAsked =
                     one -> names.computeIfAbsent(one.namespace(), this::askedIn).contains(one.key());
-            return client.keys().isComplete()
-                    ? Optional.of(new Finding(client.hidden(isAsked), client.overSealed(isAsked), Set.of()))
-                    : Optional.empty();
+            return Optional.of(new Finding(client.hidden(isAsked), client.overSealed(isAsked), Set.of()));
         }
 
         private Set<String> askedIn(String namespace) {

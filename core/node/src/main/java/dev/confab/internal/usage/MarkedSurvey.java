@@ -11,11 +11,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A {@link Survey} in which a node that holds reports of clients marks its answer. Only such nodes get the question about clients, so
+ * A {@link Survey} in which a node that holds reports or refusals of clients marks its answer. Only such nodes get the question about clients, so
  * a cluster without clients sends no byte more, and a node of an older release is never asked. Confined to the node loop.
  *
  * <p>The mark is one last byte, which older releases skip. An answer must end with a text or a count: neither can end with that byte.
@@ -25,13 +26,13 @@ public final class MarkedSurvey {
     private static final byte MARK = (byte) 0xff;
 
     private final Survey survey;
-    private final ClientReports reports;
+    private final BooleanSupplier knowsClients;
     private final Set<String> subjects = new HashSet<>();
     private final Set<PeerId> marked = new HashSet<>();
 
-    MarkedSurvey(Survey survey, ClientReports reports) {
+    MarkedSurvey(Survey survey, BooleanSupplier knowsClients) {
         this.survey = survey;
-        this.reports = reports;
+        this.knowsClients = knowsClients;
     }
 
     /** See {@link Survey#answer}. */
@@ -78,7 +79,7 @@ public final class MarkedSurvey {
     }
 
     private byte[] mark(byte[] answer) {
-        if (reports.isEmpty()) {
+        if (!knowsClients.getAsBoolean()) {
             return answer;
         }
         byte[] longer = Arrays.copyOf(answer, answer.length + 1);

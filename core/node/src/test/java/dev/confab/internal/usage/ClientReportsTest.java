@@ -187,8 +187,8 @@ final class ClientReportsTest {
 
     private List<KnownClient> clients() {
         return ClientAnswers.merge(Stream.of(first, second)
-                .map(node -> ClientAnswers.encode(node.all(), Set.of("prod"), Question.Detail.WITH_KEYS))
-                .flatMap(answer -> ClientAnswers.decode(answer).stream())
+                .map(node -> ClientAnswers.encode(node.all(), List.of(), Set.of("prod"), Question.Detail.WITH_KEYS))
+                .flatMap(answer -> ClientAnswers.decode(answer).reports().stream())
                 .toList());
     }
 

@@ -2,6 +2,7 @@ package dev.confab.internal.api.message;
 
 import dev.confab.internal.json.Json;
 import dev.confab.internal.node.Diagnosis;
+import dev.confab.internal.text.NameList;
 import dev.confab.internal.usage.Application;
 import dev.confab.internal.usage.KnownClient;
 import dev.confab.rollout.PendingRestarts;
@@ -20,6 +21,11 @@ public interface NodeMessages {
     /** Whether a name in a list of nodes is that of a client. */
     static boolean isClient(String name) {
         return Application.isClient(name);
+    }
+
+    static String refusalWarning(List<String> namespaces) {
+        return "clients of " + NameList.of(namespaces)
+                + " were refused in the last minutes, and may have old values; see confab status";
     }
 
     record HeadView(
@@ -41,8 +47,21 @@ public interface NodeMessages {
             List<PendingRestarts.Key> restarts,
             Optional<List<HiddenView>> hiddenKeys,
             List<String> hiddenKeysUnknown,
+            Optional<List<String>> hiddenKeysUnreported,
             Optional<List<HiddenView>> overSealed,
+            Optional<List<String>> refusedClientsOf,
             Optional<ClientAdoptionView> clients) {
+
+        /** Returns a sentence for each reason why clients could not be checked. */
+        public List<String> uncheckedClients() {
+            return Stream.of(
+                            hiddenKeysUnreported.map(names ->
+                                    "these clients have too many keys to say whether something hides the change: "
+                                            + NameList.of(names)),
+                            refusedClientsOf.map(NodeMessages::refusalWarning))
+                    .flatMap(Optional::stream)
+                    .toList();
+        }
 
         /** Returns this with the clients in the lists of the nodes, named as in {@code hiddenKeys}. */
         public AdoptionView merged() {
@@ -58,7 +77,9 @@ public interface NodeMessages {
                     Stream.concat(restarts.stream(), others.restarts().stream()).toList(),
                     hiddenKeys,
                     hiddenKeysUnknown,
+                    hiddenKeysUnreported,
                     overSealed,
+                    refusedClientsOf,
                     Optional.empty());
         }
 
@@ -84,9 +105,12 @@ public interface NodeMessages {
         }
     }
 
-    /** The hidden keys, the nodes whose release cannot report any, and the plaintext that overrides a sealed value, if any does. */
+    /** The hidden keys, the nodes and the clients that cannot report them, and the plaintext that overrides a sealed value, if any does. */
     record HiddenKeysView(
-            List<HiddenView> hiddenKeys, List<String> hiddenKeysUnknown, Optional<List<HiddenView>> overSealed) {}
+            List<HiddenView> hiddenKeys,
+            List<String> hiddenKeysUnknown,
+            Optional<List<String>> hiddenKeysUnreported,
+            Optional<List<HiddenView>> overSealed) {}
 
     record StatusView(
             long revision,
