@@ -273,11 +273,14 @@ paths:
         Has the layers, orders, schemas, expiries and seals that changed after `after`; all of them without it, or if it is of another cluster or epoch.
         A node that no leader confirms answers 503, except without `after`. `masked` is refused. Other programs use `/v1/layers`.
       parameters: [{name: after, in: query, schema: {$ref: '#/components/schemas/Position'}, description: The position of what the client has.},
+                   {name: Confab-Rollouts, in: header, schema: {type: string}, example: none orders-1 application=orders,
+                    description: 'Asks for the rollouts in the layers. The tag of those that the client has, its name, and its labels.'},
                    {$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/wait'}]
       responses:
         '200':
           description: The parts that changed; none if the wait is over.
           headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'},
+            Confab-Rollouts: {schema: {type: string}, description: The tag of the client's rollouts. Absent if the node offers none.},
             Confab-As-Of: {schema: {type: string, pattern: '^-?[0-9]+$'},
               description: 'When the answer was last known to be complete, in milliseconds after the request arrived; often negative. Absent if unknown.'}}
           content:
@@ -1229,7 +1232,12 @@ components:
       fromPlan: {type: boolean},
       cutOffHolders: {$ref: '#/components/schemas/Texts', description: 'After an abort, the holders that do not answer and may still have the candidates.'},
       otherNodes: {$ref: '#/components/schemas/TextsByName', description: Why each of the others is not. Empty as the note is.}}}
-    Evidence: {description: By node., type: object, additionalProperties: false, required: [wellMillis, unwell, pending, silent], properties: {
+    Evidence: {description: 'By holder. The name of a client ends with (client), and is its alias unless the caller may see it.',
+      type: object, additionalProperties: false, required: [wellMillis, unwell, pending, silent], properties: {
+      clients: {description: 'The clients that take part and that the caller may see; after the end, those that were unwell or that the note names. Absent if there are none.',
+        type: array, items: {type: object, additionalProperties: false, required: [alias, name, principal, holder, reason], properties: {
+        alias: {type: string, description: Its name in the rollout's note.}, name: {type: string}, principal: {type: string},
+        holder: {type: boolean}, reason: {type: string, description: 'Why it is unwell, pending or no holder; may be empty.'}}}},
       wellMillis: {type: object, additionalProperties: {type: integer}}, unwell: {$ref: '#/components/schemas/TextsByName'},
       pending: {$ref: '#/components/schemas/Texts'}, silent: {$ref: '#/components/schemas/Texts'}}}
     Adoption: {description: Each node is in one of the first five., type: object, additionalProperties: false,

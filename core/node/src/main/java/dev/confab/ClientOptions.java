@@ -4,6 +4,7 @@ import dev.confab.access.Credential;
 import dev.confab.internal.client.ClientChecks;
 import dev.confab.internal.client.ClientSettings;
 import dev.confab.internal.client.ClientSettings.Reports;
+import dev.confab.internal.client.ClientSettings.Rollouts;
 import dev.confab.internal.layers.LayerList;
 import java.net.URI;
 import java.nio.file.Path;
@@ -22,14 +23,25 @@ public final class ClientOptions {
     private final @Nullable Credential credential;
     private final @Nullable Path authority;
     private final Reports reports;
+    private final Rollouts rollouts;
 
     private ClientOptions(
-            URI url, List<String> layers, @Nullable Credential credential, @Nullable Path authority, Reports reports) {
+            URI url,
+            List<String> layers,
+            @Nullable Credential credential,
+            @Nullable Path authority,
+            Reports reports,
+            Rollouts rollouts) {
+        if (rollouts == Rollouts.CANDIDATES && reports == Reports.NONE) {
+            throw new IllegalArgumentException(
+                    "a client needs its reports to take part in rollouts; leave out rollouts() or reports(false)");
+        }
         this.url = url;
         this.layers = layers;
         this.credential = credential;
         this.authority = authority;
         this.reports = reports;
+        this.rollouts = rollouts;
     }
 
     /**
@@ -42,7 +54,7 @@ public final class ClientOptions {
      */
     public static ClientOptions of(String url, String namespace) {
         List<String> layers = LayerList.require("the namespace", namespace, LayerList.usual(namespace));
-        return new ClientOptions(ClientChecks.url(url), layers, null, null, Reports.SENT);
+        return new ClientOptions(ClientChecks.url(url), layers, null, null, Reports.SENT, Rollouts.ONLY_PROMOTED);
     }
 
     /** The whole list of the layers to hold, highest first, as for {@link LayeredMap#withLayers(List)}. */
@@ -57,7 +69,8 @@ public final class ClientOptions {
                 LayerList.require("the list of layers", layers.get(0), namespaces),
                 credential,
                 authority,
-                reports);
+                reports,
+                rollouts);
     }
 
     /** Reads the token from that file for each request, so that it can be replaced: a token of the HTTP API, or a JSON Web Token. */
@@ -67,12 +80,12 @@ public final class ClientOptions {
 
     /** Asks that credential for the token of each request, on a thread of the client. */
     public ClientOptions token(Credential value) {
-        return new ClientOptions(url, layers, Objects.requireNonNull(value, "value"), authority, reports);
+        return new ClientOptions(url, layers, Objects.requireNonNull(value, "value"), authority, reports, rollouts);
     }
 
     /** Trusts only the certificates in that PEM file for the URL. Default: those that the JVM trusts. */
     public ClientOptions authority(Path file) {
-        return new ClientOptions(url, layers, credential, Objects.requireNonNull(file, "file"), reports);
+        return new ClientOptions(url, layers, credential, Objects.requireNonNull(file, "file"), reports, rollouts);
     }
 
     /**
@@ -80,14 +93,24 @@ public final class ClientOptions {
      * {@code --wait} or pause a rollout; no tool names the client then.
      */
     public ClientOptions reports(boolean value) {
-        return new ClientOptions(url, layers, credential, authority, value ? Reports.SENT : Reports.NONE);
+        return new ClientOptions(url, layers, credential, authority, value ? Reports.SENT : Reports.NONE, rollouts);
+    }
+
+    /**
+     * Lets the client take part in the rollouts of its layers, as a node does: it may get candidates, and aborts a rollout if it rejects one,
+     * fails a {@linkplain Confab#check check} or dies. Each instance needs a name of its own. Default: it gets values at their promotion.
+     *
+     * @throws IllegalArgumentException if its {@link #reports} are off
+     */
+    public ClientOptions rollouts() {
+        return new ClientOptions(url, layers, credential, authority, reports, Rollouts.CANDIDATES);
     }
 
     ClientSettings settings() {
         if (credential == null) {
             throw ClientChecks.noToken();
         }
-        return new ClientSettings(url, credential, layers, authority, reports);
+        return new ClientSettings(url, credential, layers, authority, reports, rollouts);
     }
 
     @Override

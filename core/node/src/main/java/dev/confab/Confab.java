@@ -363,12 +363,13 @@ public final class Confab implements AutoCloseable {
     /**
      * Runs that check once a second while this node has candidates of a rollout, on a thread for listeners. If it fails once, these rollouts
      * are aborted. It also runs just before the node takes candidates: if it fails then, the rollout waits until it has passed.
+     * A client has candidates only with {@link ClientOptions#rollouts()}.
      *
      * @return close it to remove the check
      * @throws dev.confab.replica.BoundExceededException if there are a hundred checks already
      */
     public Subscription check(String name, HealthCheck check) {
-        return node().rollouts().check(name, check);
+        return instance.check(name, check);
     }
 
     /**

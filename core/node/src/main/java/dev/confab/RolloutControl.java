@@ -50,9 +50,11 @@ public final class RolloutControl {
         return context.node().rollouts().statuses().of(id);
     }
 
-    /** Asks the nodes that are to have its candidates how they fare. */
+    /** Asks the nodes that are to have its candidates how they fare. The name of a client ends with {@code (client)}. */
     public CompletableFuture<Evidence> evidence() {
-        return context.node().calls().answer(() -> context.node().surveys().evidence(id));
+        return context.node()
+                .calls()
+                .answer(() -> context.node().surveys().evidence(id).thenApply(found -> found.holders(client -> true)));
     }
 
     /**

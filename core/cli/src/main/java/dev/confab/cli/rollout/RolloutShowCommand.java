@@ -7,9 +7,11 @@ import dev.confab.cli.Report;
 import dev.confab.cli.Table;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
+import dev.confab.internal.api.message.RolloutMessages.RolloutClient;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
@@ -35,9 +37,20 @@ final class RolloutShowCommand extends ClusterCommand {
         json.putAll(Json.object("evidence", evidence, "otherNodes", rollout.otherNodes()));
         Report shown = Report.done(
                 Escapes.line(rollout.summary()) + "\n" + Diff.text(rollout.differences(), DiffContext.of(program()))
-                        + (rollout.phase().isOpen() ? table : ""),
+                        + (rollout.phase().isOpen() ? table : "")
+                        + evidence.clients()
+                                .map(clients -> clientTable(clients, rollout))
+                                .orElse(""),
                 json);
         return RolloutCommand.withCutOffHolders(shown, rollout);
+    }
+
+    private static String clientTable(List<RolloutClient> clients, RolloutView rollout) {
+        Table table =
+                new Table("CLIENT", "PRINCIPAL", "ALIAS", rollout.phase().isOpen() ? "HAS IT" : "HAD IT", "REASON");
+        clients.forEach(client -> table.row(
+                client.name(), client.principal(), client.alias(), client.holder() ? "yes" : "no", client.reason()));
+        return "\n" + table;
     }
 
     private static Map<String, String> findings(EvidenceView evidence) {

@@ -30,13 +30,17 @@ final class ClientOperations {
     /** Needs the same rights as the client's polls. */
     static Record report(Call call) {
         ClientReport report = ClientReport.decode(call.bodyBytes());
-        List<String> layers = ClientSummary.decode(report.summary()).layers();
+        ClientSummary summary = ClientSummary.decode(report.summary());
+        List<String> layers = summary.layers();
         if (layers.isEmpty()) {
             throw new IllegalArgumentException("a report must name the client's layers, this has none");
         }
         LayerList.require("the layers of a report", Call.namespace(layers.get(0)), layers)
                 .forEach(call::requireReadable);
         call.node().surveys().clientReports().put(call.caller().principals().get(0), report);
+        if (summary.participation().isPresent()) {
+            call.node().rollouts().offers().onReport(call.state(), layers);
+        }
         return new ReportTaken(report.counter());
     }
 

@@ -3,13 +3,18 @@ package dev.confab.internal.api;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.layers.Excerpt;
+import dev.confab.internal.rollout.ClientOffers;
+import dev.confab.internal.rollout.OfferRequest;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.StateCodec;
+import dev.confab.internal.state.rollout.RolloutExcerpt;
 import dev.confab.model.Token;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves a client: one state, cut down to those of its layers that have changed after its position. */
@@ -24,6 +29,7 @@ final class Excerpts implements Poll {
     private final List<String> layers;
     private final Excerpt excerpt;
     private final List<String> parts;
+    private final Optional<OfferRequest> rollouts;
     private boolean isLate;
 
     Excerpts(Call call) {
@@ -36,7 +42,12 @@ final class Excerpts implements Poll {
         this.after = call.query().position("after").orElse(Token.NOWHERE);
         this.layers = LayerReads.layers(call).namespaces();
         this.excerpt = new Excerpt(layers);
-        this.parts = excerpt.names();
+        this.rollouts =
+                call.request().header(Excerpt.ROLLOUTS.toLowerCase(Locale.ROOT)).map(OfferRequest::parse);
+        this.parts = rollouts.isEmpty()
+                ? excerpt.names()
+                : Stream.concat(excerpt.names().stream(), ClientOffers.triggers(call.state(), layers).stream())
+                        .toList();
         this.isLate = call.queued().compareTo(QUEUED_MAX) > 0;
     }
 
@@ -53,14 +64,33 @@ final class Excerpts implements Poll {
         layers.forEach(call::requireReadable); // also empty ones, or their first key would cut running clients off
         requireServing();
         long known = call.isOfThisEpoch(after) ? after.revision() : 0;
-        if (!isLast && known > 0 && !excerpt.hasChanged(call.state(), known)) {
+        Optional<RolloutExcerpt> offer = offer();
+        String tag = offer.map(RolloutExcerpt::tag).orElse(RolloutExcerpt.NO_TAG);
+        boolean hasOtherRollouts = call.state().revision() >= known
+                && rollouts.filter(request -> !request.tag().equals(tag)).isPresent();
+        if (!isLast && known > 0 && !hasOtherRollouts && !excerpt.hasChanged(call.state(), known)) {
             isLate = false; // the queue says nothing about the time of the next change
             return null;
         }
-        Response answer = answer(excerpt.cut(call.state(), known));
+        State changed = excerpt.cut(call.state(), known);
+        Response body = answer(
+                offer.filter(any -> known == 0 || hasOtherRollouts)
+                        .map(offered -> Excerpt.withRollouts(changed, offered))
+                        .orElse(changed),
+                tag);
+        Response answer = offer.isPresent() ? body.with(Excerpt.ROLLOUTS, tag) : body;
         return age.map(old -> TimeUnit.NANOSECONDS.toMillis(heldNanos - old.toNanos()) - 1)
                 .map(asOfMillis -> answer.with(Excerpt.AS_OF, Long.toString(asOfMillis)))
                 .orElse(answer);
+    }
+
+    /** A stale node offers nothing: its rollouts may have been aborted. */
+    private Optional<RolloutExcerpt> offer() {
+        return rollouts.filter(request -> call.node().health().isLive())
+                .flatMap(request -> call.node()
+                        .rollouts()
+                        .offers()
+                        .offer(call.state(), layers, call.caller().principals().get(0), request));
     }
 
     /** Old values are better than none for a client without any. */
@@ -74,8 +104,8 @@ final class Excerpts implements Poll {
     }
 
     /** Clients that return after an outage name different positions, and most of them still get the same parts. */
-    private Response answer(State changed) {
-        String key = "excerpt " + call.position() + " " + Json.write(changed.namespaceNames());
+    private Response answer(State changed, String rolloutsTag) {
+        String key = "excerpt " + call.position() + " " + rolloutsTag + " " + Json.write(changed.namespaceNames());
         return call.sharedAs(key, Excerpt.CONTENT_TYPE, () -> {
             // Without this refusal, the queue grows until each answer comes after its client's timeout.
             if (isLate && changed.namespaceCount() > 0) {

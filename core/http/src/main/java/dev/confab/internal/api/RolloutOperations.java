@@ -10,6 +10,7 @@ import dev.confab.internal.api.message.RolloutMessages.AbortedCandidates;
 import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
 import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutBody;
+import dev.confab.internal.api.message.RolloutMessages.RolloutClient;
 import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
@@ -18,6 +19,7 @@ import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.internal.history.Effects;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.rollout.RolloutEvidence;
 import dev.confab.internal.rollout.RolloutStatuses;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
@@ -107,12 +109,22 @@ final class RolloutOperations {
     }
 
     static Record evidence(Call call) {
-        Evidence evidence =
-                call.confab().rollout(readable(call).id()).evidence().join();
+        RolloutEvidence found =
+                call.node().surveys().evidence(readable(call).id()).join();
+        Evidence evidence = found.holders(call::maySee);
+        List<RolloutClient> clients = found.clients(call::maySee).stream()
+                .map(one -> new RolloutClient(
+                        one.alias(), one.client().name(), one.client().principal(), one.isHolder(), one.reason()))
+                .toList();
+        call.reserveEntries(clients.size());
         Map<String, Long> wellMillis = new TreeMap<>();
         evidence.well().forEach((node, time) -> wellMillis.put(node, time.toMillis()));
         return new EvidenceView(
-                wellMillis, evidence.unwell(), List.copyOf(evidence.pending()), List.copyOf(evidence.silent()));
+                wellMillis,
+                evidence.unwell(),
+                List.copyOf(evidence.pending()),
+                List.copyOf(evidence.silent()),
+                Optional.of(clients).filter(all -> !all.isEmpty()));
     }
 
     static Record start(Call call) {

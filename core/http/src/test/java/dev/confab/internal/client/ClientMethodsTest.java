@@ -55,7 +55,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ClientMethodsTest {
 
     private static final Set<String> WORKING = methods("""
-            Confab: as(String) awaitAtLeast awaitListeners awaitLive awaitReady connection freshness head isClient
+            Confab: as(String) awaitAtLeast awaitListeners awaitLive awaitReady check connection freshness head isClient
             Confab: isServingBundle layered listenToConnection listenToRejections map metrics schema status toString token
             Author: as map name schema toString
             ConfigMap: as because bind bounded explain export exportFile get isSealed list listen name optional setting
@@ -70,7 +70,7 @@ final class ClientMethodsTest {
             """);
 
     private static final Set<String> REFUSED = methods("""
-            Confab: access as(Credential) at audit awaitApplied awaitHistory backup bundle cancel changeLimit check demote
+            Confab: access as(Credential) at audit awaitApplied awaitHistory backup bundle cancel changeLimit demote
             Confab: diff findNewestCopy inspect leader listenToPeers namespaces peers pending pendingRestarts promote
             Confab: publishFrom recover reset restore rollback rollout rollouts sealedPrefixes sealing sync transaction
             Confab: transferLeadership upgradeRules usage vanishedNodes

@@ -12,6 +12,7 @@ import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.MissingLayers;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.node.OverrideLog;
+import dev.confab.internal.rollout.ClientTrials;
 import dev.confab.internal.settings.LinkedRecords;
 import dev.confab.internal.state.State;
 import dev.confab.internal.text.Log;
@@ -19,6 +20,8 @@ import dev.confab.internal.write.ListenerWaits;
 import dev.confab.internal.write.TokenBarrier;
 import dev.confab.model.ClosedException;
 import dev.confab.model.Token;
+import dev.confab.rollout.HealthCheck;
+import dev.confab.watch.Subscription;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +44,7 @@ public final class Client extends Instance {
     private final Readiness readiness;
     private final Fetcher fetcher;
     private final Poller poller;
+    private final ClientTrials trials;
     private final Reporter reporter;
     private final ClientSettings.Reports reports;
     private final ClientStart start;
@@ -74,11 +78,14 @@ public final class Client extends Instance {
         this.readiness = new Readiness(name().name(), new PeerRejections(System::nanoTime));
         this.fetcher = new Fetcher(requests, options.liveWithin(), local, threads, file);
         this.poller = new Poller(fetcher, threads, options.liveWithin(), new SplittableRandom(), this::afterPoll);
-        this.reporter = new Reporter(options, layers, upstream, reads, threads);
+        boolean takesPart = settings.rollouts() == ClientSettings.Rollouts.CANDIDATES;
+        this.trials = new ClientTrials(
+                options, reads, threads, file.filter(copy -> takesPart).map(ExcerptFile::trialsPath), System::nanoTime);
+        this.reporter = new Reporter(requests, reads, threads, trials, fetcher::areRolloutsOffered);
         this.health = new ClientHealth(
                 options, threads, local, readiness, poller, () -> diskFailure().isPresent());
         this.contact = new ContactProblem(name(), upstream.url(), poller, health, readiness);
-        this.start = new ClientStart(name(), local, readiness, poller, this::wallTimeSince);
+        this.start = new ClientStart(name(), local, readiness, poller, trials, this::wallTimeSince);
         this.liveness = new Liveness(threads.supervisor(), () -> false, new SplittableRandom(), System::nanoTime);
         this.missingLayers = new MissingLayers(this, local.replica(), new ServedLayers(health));
         this.overrideLog = new OverrideLog(reads, readiness, threads.checks());
@@ -97,7 +104,7 @@ public final class Client extends Instance {
         try {
             Optional<ExcerptFile> file = Optional.ofNullable(options.dataDirectory())
                     .map(directory -> new ExcerptFile(options.node(), directory, settings, threads.disk()));
-            ExcerptRequests requests = new ExcerptRequests(new Upstream(settings), settings.layers());
+            ExcerptRequests requests = new ExcerptRequests(new Upstream(settings), settings, options);
             Client client = new Client(options, settings, threads, requests, file);
             client.open(hasBeans);
             return client;
@@ -112,7 +119,7 @@ public final class Client extends Instance {
             reads.beans().expect();
         }
         readiness.waitsFor(contact::waitsFor);
-        threads.step(List.of(health, missingLayers, reads));
+        threads.step(List.of(health, missingLayers, reads, trials));
         poller.start();
         LOG.info("[{}] started as a client of {}, for {}", name(), upstream.url(), String.join(", ", layers));
     }
@@ -132,7 +139,7 @@ public final class Client extends Instance {
     private CompletableFuture<Void> shown(long revision) {
         return local.view().whenShown().thenCompose(done -> {
             reads.liftBundle();
-            return reads.settings().shown(revision);
+            return trials.whenTaken().thenCompose(taken -> reads.settings().shown(revision));
         });
     }
 
@@ -189,6 +196,11 @@ public final class Client extends Instance {
     }
 
     @Override
+    public Subscription check(String name, HealthCheck check) {
+        return trials.check(name, check);
+    }
+
+    @Override
     public OverrideLog overrideLog() {
         return overrideLog;
     }
@@ -212,7 +224,13 @@ public final class Client extends Instance {
     public Optional<String> problem() {
         Optional<String> own =
                 readiness.failure().or(threads.supervisor()::problem).or(threads::blocked);
-        return Stream.of(own, contact.text(), diskFailure(), local.view().problem(), missingLayers.problem())
+        return Stream.of(
+                        own,
+                        contact.text(),
+                        diskFailure(),
+                        local.view().problem(),
+                        missingLayers.problem(),
+                        trials.problem())
                 .flatMap(Optional::stream)
                 .reduce((first, next) -> first + "; " + next);
     }
@@ -254,6 +272,7 @@ public final class Client extends Instance {
         reporter.sayGoodbye(options.closeWithin());
         var unused = threads.apart(upstream::abort); // closing a TLS connection may block
         threads.endLoop(untilNanos);
+        trials.close();
         fetcher.close();
         start.end(closed());
         local.end();

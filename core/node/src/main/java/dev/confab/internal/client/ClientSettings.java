@@ -18,7 +18,8 @@ public record ClientSettings(
         Credential credential,
         List<String> layers,
         @Nullable Path authority,
-        ClientSettings.Reports reports) {
+        ClientSettings.Reports reports,
+        ClientSettings.Rollouts rollouts) {
 
     /** Whether the client tells the nodes about itself. */
     public enum Reports {
@@ -26,11 +27,17 @@ public record ClientSettings(
         NONE
     }
 
+    /** Which values of rollouts the client gets. */
+    public enum Rollouts {
+        CANDIDATES,
+        ONLY_PROMOTED
+    }
+
     public ClientSettings {
         layers = List.copyOf(layers);
     }
 
     public ClientSettings(URI url, Credential credential, List<String> layers, @Nullable Path authority) {
-        this(url, credential, layers, authority, Reports.SENT);
+        this(url, credential, layers, authority, Reports.SENT, Rollouts.ONLY_PROMOTED);
     }
 }

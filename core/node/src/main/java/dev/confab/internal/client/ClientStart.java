@@ -4,6 +4,7 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.Readiness;
+import dev.confab.internal.rollout.ClientTrials;
 import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +34,7 @@ final class ClientStart {
     private final LocalState local;
     private final Readiness readiness;
     private final Poller poller;
+    private final ClientTrials trials;
     private final Function<Instant, Duration> timeSince;
     private final Head first;
     private final AtomicBoolean hasBegun = new AtomicBoolean();
@@ -47,11 +49,13 @@ final class ClientStart {
             LocalState local,
             Readiness readiness,
             Poller poller,
+            ClientTrials trials,
             Function<Instant, Duration> timeSince) {
         this.client = client;
         this.local = local;
         this.readiness = readiness;
         this.poller = poller;
+        this.trials = trials;
         this.timeSince = timeSince;
         this.first = local.replica().state().head();
         if (first.revision() > 0) {
@@ -74,11 +78,14 @@ final class ClientStart {
     }
 
     private CompletableFuture<Void> show() {
-        return local.view().whenShown().thenRun(() -> {
-            local.view().liftBundle();
-            readiness.ready();
-            shown.complete(null);
-        });
+        return local.view()
+                .whenShown()
+                .thenRun(local.view()::liftBundle)
+                .thenCompose(lifted -> trials.whenTaken())
+                .thenRun(() -> {
+                    readiness.ready();
+                    shown.complete(null);
+                });
     }
 
     /** @throws IllegalStateException if there are no values in time, or the token is refused */

@@ -3,6 +3,7 @@ package dev.confab.internal.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.layers.Excerpt;
 import dev.confab.internal.replica.DelayedExecutor;
 import dev.confab.internal.replica.DurableFile;
 import dev.confab.internal.state.State;
@@ -74,6 +75,11 @@ final class ExcerptFile {
 
     Path path() {
         return file;
+    }
+
+    /** Where this client notes how it fared with candidates. The candidates themselves are never written. */
+    Path trialsPath() {
+        return directory.resolve(file.getFileName().toString().replace(".excerpt", "." + client + ".trials"));
     }
 
     /** Returns {@link State#EMPTY} if there is no usable copy. Blocks on the disk. */
@@ -150,7 +156,7 @@ final class ExcerptFile {
         Files.createDirectories(directory);
         DurableFile.replaceThrough(temporary, file, out -> {
             out.write(FIRST_LINE);
-            StateCodec.write(excerpt, out);
+            StateCodec.write(Excerpt.withoutRollouts(excerpt), out);
         });
         if (!notedUrl().equals(Optional.of(url))) {
             DurableFile.replaceThrough(temporary, note, out -> out.write((url + "\n").getBytes(UTF_8)));

@@ -4,8 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.confab.internal.layers.Excerpt;
 import dev.confab.internal.layers.LayerList;
+import dev.confab.internal.local.NodeOptions;
+import dev.confab.internal.rollout.OfferRequest;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.Tokens;
 import dev.confab.internal.state.codec.StateCodec;
+import dev.confab.internal.state.rollout.RolloutExcerpt;
 import dev.confab.model.Token;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,16 +17,27 @@ import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.StringJoiner;
 
 /** Asks the URL for a client's layers, and decodes the answer. Thread-safe; a request blocks its caller. */
-record ExcerptRequests(Upstream upstream, List<String> layers) {
+record ExcerptRequests(Upstream upstream, ClientSettings settings, NodeOptions options) {
 
     static final int ANSWER_BYTES_MAX = 256 << 20;
 
-    /** @param asOfMillis see {@link Excerpt#AS_OF} */
-    record Answer(State parts, OptionalLong asOfMillis, boolean isNodeReady) {
+    /**
+     * @param asOfMillis see {@link Excerpt#AS_OF}
+     * @param rolloutsTag see {@link Excerpt#ROLLOUTS}; empty if the node offers none
+     */
+    record Answer(State parts, OptionalLong asOfMillis, boolean isNodeReady, Optional<String> rolloutsTag) {
+
+        /** Returns the whole excerpt. The rollouts of the base stay only if the node has confirmed them. */
+        State mergedWith(State base) {
+            boolean keepsRollouts = rolloutsTag.orElse(RolloutExcerpt.NO_TAG).equals(RolloutExcerpt.tagOf(base));
+            return Excerpt.merge(keepsRollouts ? base : Excerpt.withoutRollouts(base), parts);
+        }
 
         boolean isLive(Duration liveWithin) {
             return isNodeReady && asOfMillis.isPresent() && -asOfMillis.getAsLong() <= liveWithin.toMillis();
@@ -31,20 +46,35 @@ record ExcerptRequests(Upstream upstream, List<String> layers) {
 
     /** Returns all layers, even from a stale node. */
     Answer whole() throws RequestFailure {
-        return after(Token.NOWHERE, Duration.ZERO);
+        return send(State.EMPTY, Token.NOWHERE, Duration.ZERO);
     }
 
     /** Returns all layers from a live node. A node sends all for a position of another epoch, and a stale one refuses any position. */
-    Answer wholeInPlaceOf(Token own) throws RequestFailure {
-        return after(new Token(own.cluster(), own.epochCounter(), own.epochMark() ^ 1, own.revision()), Duration.ZERO);
+    Answer wholeInPlaceOf(State state) throws RequestFailure {
+        Token own = Tokens.of(state);
+        return send(
+                state,
+                new Token(own.cluster(), own.epochCounter(), own.epochMark() ^ 1, own.revision()),
+                Duration.ZERO);
     }
 
-    /** Returns the layers that have changed after that position. */
-    Answer after(Token position, Duration waitMax) throws RequestFailure {
-        return upstream.send(new Upstream.Request("GET", target(position, waitMax), new byte[0], waitMax), this::read);
+    /** Returns the layers that have changed after that state. */
+    Answer after(State own, Duration waitMax) throws RequestFailure {
+        return send(own, Tokens.of(own), waitMax);
+    }
+
+    private Answer send(State own, Token position, Duration waitMax) throws RequestFailure {
+        Map<String, String> headers = settings.rollouts() == ClientSettings.Rollouts.CANDIDATES
+                ? Map.of(
+                        Excerpt.ROLLOUTS,
+                        new OfferRequest(RolloutExcerpt.tagOf(own), options.node(), options.nodeMetadata()).header())
+                : Map.of();
+        return upstream.send(
+                new Upstream.Request("GET", target(position, waitMax), new byte[0], waitMax, headers), this::read);
     }
 
     private String target(Token after, Duration waitMax) {
+        List<String> layers = settings.layers();
         StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
         if (!layers.equals(LayerList.usual(layers.get(0)))) {
             layers.forEach(layer -> query.add("layer=" + encoded(layer)));
@@ -77,7 +107,8 @@ record ExcerptRequests(Upstream upstream, List<String> layers) {
             return new Answer(
                     StateCodec.decode(body.readNBytes(ANSWER_BYTES_MAX)),
                     asOf == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(asOf)),
-                    Upstream.isNodeReady(answer));
+                    Upstream.isNodeReady(answer),
+                    Optional.ofNullable(answer.getHeaderField(Excerpt.ROLLOUTS)));
         } catch (RuntimeException e) {
             throw RequestFailure.unavailable(
                     "the answer of " + upstream.url() + " is damaged (" + e.getMessage() + "); check any proxy");

@@ -3,11 +3,10 @@ package dev.confab.internal.client;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.Head;
 import dev.confab.internal.client.ExcerptRequests.Answer;
-import dev.confab.internal.layers.Excerpt;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.state.State;
-import dev.confab.internal.state.Tokens;
+import dev.confab.internal.state.rollout.RolloutExcerpt;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,6 +37,7 @@ final class Fetcher {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile @Nullable Confirmed confirmed;
     private volatile boolean hasBeenAnswered;
+    private volatile boolean areRolloutsOffered;
     private volatile long appliedNanos;
 
     /**
@@ -106,14 +106,14 @@ final class Fetcher {
         boolean isWhole = needsWhole || askedNanos - appliedNanos > SILENCE_MAX.toNanos();
         State own = local.replica().state();
         return isWhole
-                ? apply(requests.wholeInPlaceOf(Tokens.of(own)), State.EMPTY, own, askedNanos)
-                : apply(requests.after(Tokens.of(own), waitMax), own, own, askedNanos);
+                ? apply(requests.wholeInPlaceOf(own), State.EMPTY, own, askedNanos)
+                : apply(requests.after(own, waitMax), own, own, askedNanos);
     }
 
     /** @param base empty if the answer is whole, and else the replica's state at the request */
     private boolean apply(Answer answer, State base, State own, long askedNanos) throws RequestFailure {
         boolean isWhole = base.revision() == 0;
-        State next = Excerpt.merge(base, answer.parts());
+        State next = answer.mergedWith(base);
         Head head = next.head();
         if (lacks(next, own, isWhole || answer.asOfMillis().orElse(0) > 0)) {
             throw RequestFailure.unavailable(
@@ -126,6 +126,7 @@ final class Fetcher {
         long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
         onLoop(() -> {
             take(next, hasNews);
+            areRolloutsOffered = answer.rolloutsTag().isPresent();
             answer.asOfMillis()
                     .ifPresent(millis -> confirm(new Confirmed(
                             head.epoch(), askedNanos + TimeUnit.MILLISECONDS.toNanos(Math.min(millis, tookMillis)))));
@@ -149,6 +150,10 @@ final class Fetcher {
         return node.revision() == own.revision()
                 ? !node.time().equals(own.time())
                 : mustNotLag && node.revision() < own.revision();
+    }
+
+    boolean areRolloutsOffered() {
+        return areRolloutsOffered;
     }
 
     /** Ends the fetches that wait for the loop, which drops its tasks at the end. */
@@ -182,6 +187,9 @@ final class Fetcher {
                     + ", which has missed a recovery; this client is at " + own);
         } else if (!next.head().epoch().equals(own.epoch())) {
             throw foreign("a cluster at " + next.head() + ", which does not continue this client's " + own);
+        } else if (!RolloutExcerpt.tagOf(next)
+                .equals(RolloutExcerpt.tagOf(local.replica().state()))) {
+            local.replica().amend(next);
         }
         file.ifPresent(copy -> copy.noteUrl(local.replica().state()));
     }

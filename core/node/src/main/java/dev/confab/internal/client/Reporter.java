@@ -4,11 +4,13 @@ import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.rollout.ClientTrials;
 import dev.confab.internal.state.Tokens;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.usage.ClientKeys;
 import dev.confab.internal.usage.ClientReport;
 import dev.confab.internal.usage.ClientSummary;
+import dev.confab.internal.usage.Participation;
 import dev.confab.model.Token;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -16,15 +18,18 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a client's reports, one at a time: when it has finished a change, each second while it works on one, and between two idle
+ * Sends a client's reports, one at a time: when it has finished a change, each second while it works on one or has a rollout, and between two idle
  * polls. Confined to the node loop, unless a method says otherwise.
  */
 final class Reporter {
@@ -46,6 +51,10 @@ final class Reporter {
     private static final Duration HEARTBEAT_MAX = Duration.ofMillis(250);
 
     private static final Duration GOODBYE_MAX = Duration.ofSeconds(1);
+
+    /** During a rollout, a lost goodbye looks like a crash. */
+    private static final int GOODBYE_ATTEMPTS_MAX = 3;
+
     private static final int HEADER_BYTES_MAX = 1 << 10;
 
     /** Behind a load balancer, single failures are normal. */
@@ -56,6 +65,9 @@ final class Reporter {
     private final Upstream upstream;
     private final ReadPath reads;
     private final NodeThreads threads;
+    private final ClientSettings.Rollouts rollouts;
+    private final ClientTrials trials;
+    private final BooleanSupplier areRolloutsOffered;
     private final RandomGenerator random = new SecureRandom();
     private final long id = random.nextLong();
     private Phase phase = Phase.IDLE;
@@ -77,10 +89,18 @@ final class Reporter {
         SENDING
     }
 
-    Reporter(NodeOptions options, List<String> layers, Upstream upstream, ReadPath reads, NodeThreads threads) {
-        this.options = options;
-        this.layers = layers;
-        this.upstream = upstream;
+    Reporter(
+            ExcerptRequests requests,
+            ReadPath reads,
+            NodeThreads threads,
+            ClientTrials trials,
+            BooleanSupplier areRolloutsOffered) {
+        this.options = requests.options();
+        this.layers = requests.settings().layers();
+        this.rollouts = requests.settings().rollouts();
+        this.upstream = requests.upstream();
+        this.trials = trials;
+        this.areRolloutsOffered = areRolloutsOffered;
         this.reads = reads;
         this.threads = threads;
     }
@@ -101,16 +121,31 @@ final class Reporter {
     /** On any thread. Takes half of that time at most. */
     void sayGoodbye(Duration closeWithin) {
         ClientReport report = last;
-        if (report != null && isServed) {
+        if (report != null && maySend()) {
             isServed = false;
             await(
-                    threads.apart(() -> trySend(report.asGoodbye())),
+                    threads.apart(() -> sendGoodbye(report)),
                     Collections.min(List.of(GOODBYE_MAX, closeWithin.dividedBy(2))));
         }
     }
 
+    /** It has the latest findings, since a candidate may be why the application ends. */
+    private void sendGoodbye(ClientReport report) {
+        ClientReport goodbye = report.withParts(trials.isAnyOpen() ? summary() : report.summary(), report.keys())
+                .asGoodbye();
+        int attempts = trials.isAnyOpen() ? GOODBYE_ATTEMPTS_MAX : 1;
+        while (attempts > 0 && !trySend(goodbye).isEmpty()) {
+            attempts--;
+        }
+    }
+
+    /** Polls also fail while there is no leader, and the next one would take a holder's silence for its death. */
+    private boolean maySend() {
+        return isServed || trials.isAnyOpen();
+    }
+
     private void check() {
-        if (phase == Phase.SENDING || !isServed) {
+        if (phase == Phase.SENDING || !maySend()) {
             heartbeat.complete(null);
             return;
         }
@@ -120,12 +155,15 @@ final class Reporter {
         pause = isWorking ? Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX)) : PAUSE_MIN;
         boolean isDue =
                 isWorking ? pause.compareTo(SLOW_CHANGE) > 0 : System.nanoTime() - sentNanos >= HEARTBEAT_MIN.toNanos();
-        if (isDue || !finished.equals(reported)) {
+        if (isDue || trials.isAnyUnreported() || !finished.equals(reported)) {
             begin(received);
         } else if (isWorking) {
             later(pause, this::check);
         } else {
             heartbeat.complete(null);
+            if (trials.isAnyOpen()) {
+                later(HEARTBEAT_MIN.minusNanos(System.nanoTime() - sentNanos), this::check);
+            }
         }
     }
 
@@ -155,16 +193,20 @@ final class Reporter {
     private void begin(Token received) {
         long number = ++counter;
         Token done = finished;
+        Set<String> open = trials.open();
         phase = Phase.SENDING;
         sentNanos = System.nanoTime();
         var unused = CompletableFuture.supplyAsync(
                         () -> trySend(report(number, received, done)), task -> threads.request(task, Duration.ZERO))
                 .exceptionally(Throwable::toString)
-                .thenAcceptAsync(failure -> end(done, failure), threads.loop());
+                .thenAcceptAsync(failure -> end(done, open, failure), threads.loop());
     }
 
     /** @param failure empty if there was none */
-    private void end(Token done, String failure) {
+    private void end(Token done, Set<String> open, String failure) {
+        if (failure.isEmpty()) {
+            trials.onReported(open);
+        }
         heartbeat.complete(null);
         failures = failure.isEmpty() ? 0 : failures + 1;
         reported = failure.isEmpty() ? done : Token.NOWHERE;
@@ -174,7 +216,9 @@ final class Reporter {
                     options.node(),
                     failure);
         }
-        Duration backOff = failures == 0 ? Duration.ZERO : Poller.backOff(failures, random);
+        Duration backOff = failures == 0
+                ? Duration.ZERO
+                : Poller.backOff(trials.isAnyOpen() ? Math.min(failures, 2) : failures, random);
         later(Collections.max(List.of(INTERVAL_MIN, pause, backOff)), () -> {
             phase = Phase.IDLE;
             check();
@@ -190,13 +234,20 @@ final class Reporter {
 
     /** Not on the loop. */
     private ClientReport report(long number, Token received, Token done) {
-        ByteBuffer summary =
-                ClientSummary.of(reads, options.nodeMetadata(), layers).encode();
+        ByteBuffer summary = summary();
         ByteBuffer keys =
                 ClientKeys.encoded(reads, layers, ClientReport.BYTES_MAX - HEADER_BYTES_MAX - summary.capacity());
         ClientReport report = new ClientReport(id, number, options.node(), received, done, summary, keys);
         last = report;
         return report;
+    }
+
+    private ByteBuffer summary() {
+        Optional<Participation> participation = rollouts == ClientSettings.Rollouts.CANDIDATES
+                ? Optional.of(trials.participation(areRolloutsOffered.getAsBoolean()))
+                : Optional.empty();
+        return ClientSummary.of(reads, options.nodeMetadata(), layers, participation)
+                .encode();
     }
 
     /** Returns what went wrong; empty if nothing did. Not on the loop. */

@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,7 +43,11 @@ final class Upstream {
      * @param waitMax how long the node may hold the request
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Request(String method, String target, byte[] body, Duration waitMax) {
+    record Request(String method, String target, byte[] body, Duration waitMax, Map<String, String> headers) {
+
+        Request(String method, String target, byte[] body, Duration waitMax) {
+            this(method, target, body, waitMax, Map.of());
+        }
 
         Connections.Use use() {
             return body.length > 0 ? Connections.Use.REPORTS : Connections.Use.POLLS;
@@ -140,6 +145,7 @@ final class Upstream {
         http.setConnectTimeout((int) CONNECT_MAX.toMillis());
         http.setRequestProperty("Accept", "*/*");
         http.setRequestProperty("Authorization", "Bearer " + token);
+        request.headers().forEach(http::setRequestProperty);
         if (request.body().length > 0) {
             http.setRequestProperty("Content-Type", "application/octet-stream");
             http.setDoOutput(true);

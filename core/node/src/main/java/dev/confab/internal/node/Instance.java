@@ -11,6 +11,8 @@ import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.write.ApplicationCalls;
 import dev.confab.model.Token;
+import dev.confab.rollout.HealthCheck;
+import dev.confab.watch.Subscription;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,6 +61,9 @@ public abstract class Instance implements AutoCloseable {
     public abstract Health health();
 
     public abstract Liveness liveness();
+
+    /** Adds a check that runs while this instance has candidates. */
+    public abstract Subscription check(String name, HealthCheck check);
 
     public abstract OverrideLog overrideLog();
 

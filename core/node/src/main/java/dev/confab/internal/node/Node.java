@@ -25,10 +25,12 @@ import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.local.Readiness;
 import dev.confab.internal.permissions.Permissions;
+import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.rollout.NodeRollouts;
 import dev.confab.internal.rollout.RolloutAborts;
 import dev.confab.internal.rollout.RolloutDriver;
+import dev.confab.internal.rollout.VoterReleases;
 import dev.confab.internal.settings.LinkedRecords;
 import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.Command;
@@ -46,8 +48,10 @@ import dev.confab.internal.write.Writer;
 import dev.confab.model.ClosedException;
 import dev.confab.model.Outcome;
 import dev.confab.model.Token;
+import dev.confab.rollout.HealthCheck;
 import dev.confab.runtime.NodeReport;
 import dev.confab.settings.Rejection;
+import dev.confab.watch.Subscription;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,8 +119,10 @@ public final class Node extends Instance {
         ClientPolls polls = new ClientPolls(options.node().name(), System::nanoTime);
         Applications applications =
                 new Applications(context, network.survey, polls::refusedNamespaces, System::nanoTime);
+        VoterReleases releases =
+                new VoterReleases(context, network.survey, applications.nodes(), this::ownLedger, System::nanoTime);
         this.rollouts = new NodeRollouts(
-                context, reads, applications, () -> voting.join().isVoting(), System::nanoTime);
+                context, reads, applications, releases, () -> voting.join().isVoting(), System::nanoTime);
         this.writing = new Writing(context, reads, random, this::allShown);
         this.agreement = new Agreement(context, local, network, random);
         voting.complete(agreement.lifecycle);
@@ -179,6 +185,10 @@ public final class Node extends Instance {
                 network.survey,
                 warmUp,
                 writing.sender);
+    }
+
+    private @Nullable Ledger ownLedger() {
+        return agreement.protocol.ledger();
     }
 
     /** What a write waits for when the replica has reached its decision: decryption, candidates, settings. On the loop. */
@@ -366,6 +376,11 @@ public final class Node extends Instance {
 
     public NodeRollouts rollouts() {
         return rollouts;
+    }
+
+    @Override
+    public Subscription check(String name, HealthCheck check) {
+        return rollouts.check(name, check);
     }
 
     public long rolloutAborts() {

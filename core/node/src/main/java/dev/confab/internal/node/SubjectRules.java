@@ -25,6 +25,7 @@ final class SubjectRules {
                     "node.setup",
                     "restarts.pending",
                     "revision.applied",
+                    "rollouts.clients",
                     "rollouts.report",
                     "sealing.known",
                     "settings.rejected" -> SubjectRule.AMONG_MEMBERS;

@@ -6,6 +6,7 @@ import dev.confab.internal.local.PendingFutures;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.rollout.Forecast;
 import dev.confab.internal.rollout.NodeRollouts;
+import dev.confab.internal.rollout.RolloutEvidence;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.usage.AdoptionSurvey;
 import dev.confab.internal.usage.Answers;
@@ -21,7 +22,6 @@ import dev.confab.internal.usage.UsageSurvey;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.replica.BoundExceededException;
 import dev.confab.rollout.Adoption;
-import dev.confab.rollout.Evidence;
 import dev.confab.rollout.PendingRestarts;
 import dev.confab.rollout.RolloutStatus;
 import dev.confab.rollout.Usage;
@@ -153,7 +153,7 @@ public final class Surveys {
         return recentReports;
     }
 
-    public CompletableFuture<Evidence> evidence(String rollout) {
+    public CompletableFuture<RolloutEvidence> evidence(String rollout) {
         return onLoop(() -> rollouts.evidence(rollout));
     }
 

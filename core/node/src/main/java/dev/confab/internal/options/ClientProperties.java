@@ -22,6 +22,7 @@ public final class ClientProperties {
     static final String TOKEN_FILE = "client.token-file";
     static final String AUTHORITY = "client.authority";
     static final String REPORTS = "client.reports";
+    static final String ROLLOUTS = "client.rollouts";
 
     /** The rows of the table that a client shares with a node. */
     private static final Set<String> SHARED = Set.of(
@@ -66,11 +67,19 @@ public final class ClientProperties {
     public static ClientOptions of(OptionSource source, String urlOption, LayerOptions layers) {
         URI url =
                 ApiUrl.parse(source.spelling(urlOption), source.text(urlOption).orElse(""));
+        boolean reports =
+                source.made(REPORTS, () -> source.find(REPORTS, Boolean.class)).orElse(true);
+        boolean rollouts = source.made(ROLLOUTS, () -> source.find(ROLLOUTS, Boolean.class))
+                .orElse(false);
+        if (rollouts && !reports) {
+            throw new IllegalArgumentException(source.spelling(ROLLOUTS) + " needs the client's reports, but "
+                    + source.spelling(REPORTS) + " is false; on a laptop, set both to false");
+        }
         ClientOptions usual = source.made(
                         "namespace", () -> ClientOptions.of(url.toString(), String.join("/", layers.path())))
-                .reports(source.made(REPORTS, () -> source.find(REPORTS, Boolean.class))
-                        .orElse(true));
-        return layers.layers().isEmpty() ? usual : usual.layers(layers.layers());
+                .reports(reports);
+        ClientOptions client = rollouts ? usual.rollouts() : usual;
+        return layers.layers().isEmpty() ? client : client.layers(layers.layers());
     }
 
     /** Adds the authority that the option names, if any. The file is tried here, so that an error names the option. */

@@ -41,6 +41,10 @@ public final class OptionTable {
                     .forApplications()
                     .is(
                             "Whether the client reports what it applies, rejects and reads. Turn it off on a laptop, so that it cannot fail a --wait or pause a rollout."),
+            Option.of(ClientProperties.ROLLOUTS + "=false", Boolean.class)
+                    .forApplications()
+                    .is(
+                            "Whether the client tries the candidates of rollouts, and can abort them. Turn it on for services, and not on a laptop. It needs reports."),
             Option.of("cluster=confab", String.class, ConfabOptions.Builder::cluster)
                     .is("Name of the cluster. Nodes of clusters with other names are turned away."),
             Option.of("node", String.class, ConfabOptions.Builder::node)

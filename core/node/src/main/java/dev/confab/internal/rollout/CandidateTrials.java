@@ -1,12 +1,17 @@
 package dev.confab.internal.rollout;
 
 import dev.confab.internal.gossip.Steppable;
+import dev.confab.internal.local.NodeThreads;
+import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.internal.replica.CandidateOverlay;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.internal.text.Log;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,13 +21,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the candidates of the rollouts that include this node, watches how the application fares, and gives them up if it is unwell and
  * no abort comes. They are taken after the commits that arrived together, so a node that catches up skips rollouts that have ended
- * meanwhile. Confined to the node loop, but for {@link #report}, {@link #find}, {@link #faults} and {@link #problem}.
+ * meanwhile. Confined to the node loop, but for {@link #report}, {@link #find}, {@link #findings}, {@link #faults} and {@link #problem}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // saving does not fail, and only taking waits for it
 final class CandidateTrials implements CandidateFaults {
@@ -38,6 +44,7 @@ final class CandidateTrials implements CandidateFaults {
     private final TrialsFile file;
     private final HealthChecks checks;
     private final Map<String, Trial> trials = new ConcurrentHashMap<>();
+    private Predicate<String> mayBegin = rollout -> true;
     private @Nullable List<RolloutRecord> seenRollouts;
     private CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> taken = CompletableFuture.completedFuture(null);
@@ -51,13 +58,27 @@ final class CandidateTrials implements CandidateFaults {
      * @param isStarted whether the application has started, as far as that is known
      * @param disk runs what blocks on the disk, in order
      */
-    record Host(CandidateOverlay overlay, LongPredicate hasTold, BooleanSupplier isStarted, Executor disk) {}
+    record Host(CandidateOverlay overlay, LongPredicate hasTold, BooleanSupplier isStarted, Executor disk) {
+
+        static Host of(ReadPath reads, NodeThreads threads) {
+            return new Host(
+                    reads.readableState(),
+                    reads::hasTold,
+                    reads.beans()::isStarted,
+                    task -> threads.disk().run(task, Duration.ZERO));
+        }
+    }
 
     CandidateTrials(OwnRollouts own, Host host, TrialsFile file, HealthChecks checks) {
         this.own = own;
         this.host = host;
         this.file = file;
         this.checks = checks;
+    }
+
+    /** Begins no trial until the id of its rollout passes that test. */
+    void beginOnlyIf(Predicate<String> test) {
+        mayBegin = test;
     }
 
     /** Takes what the copy on disk has for this node, so that the first read has it. Blocks on the disk. */
@@ -72,7 +93,12 @@ final class CandidateTrials implements CandidateFaults {
     }
 
     private void follow(Executor disk, long nowNanos) {
-        List<RolloutRecord> rollouts = own.in(host.overlay().state());
+        List<RolloutRecord> wanted = own.in(host.overlay().state());
+        List<RolloutRecord> rollouts = wanted.isEmpty()
+                ? wanted
+                : wanted.stream()
+                        .filter(rollout -> trials.containsKey(rollout.id()) || mayBegin.test(rollout.id()))
+                        .toList();
         if (!rollouts.equals(seenRollouts)) {
             seenRollouts = null; // until all of this is done
             Map<String, RolloutRecord> included =
@@ -205,6 +231,21 @@ final class CandidateTrials implements CandidateFaults {
 
     Optional<Trial> find(String rollout) {
         return Optional.ofNullable(trials.get(rollout));
+    }
+
+    /** Returns what the leader is told of each open rollout, in a new map. Not on the node loop. */
+    Map<String, NodeReport.Finding> findings(ReadPath reads) {
+        State stable = reads.stableState();
+        Map<String, NodeReport.Finding> findings = new HashMap<>();
+        for (RolloutRecord rollout : Rollouts.open(stable)) {
+            RolloutKeys keys = RolloutKeys.of(stable, rollout);
+            KeyUse use = KeyUse.of(reads, keys);
+            Optional<Trial> trial = find(rollout.id());
+            trial.ifPresent(open -> open.onKeyUse(use));
+            findings.put(
+                    rollout.id(), trial.map(open -> open.finding(use, keys)).orElse(NodeReport.Finding.without(use)));
+        }
+        return findings;
     }
 
     /** What went wrong, by rollout. */

@@ -3,13 +3,38 @@ package dev.confab.internal.rollout;
 import dev.confab.internal.text.NameList;
 import dev.confab.internal.usage.Clients;
 import dev.confab.internal.usage.KnownClient;
+import dev.confab.internal.usage.Participation;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** What clients mean for a rollout. They never have candidates, so a key that only they read cannot be tried. Immutable. */
-record ClientReaders(RolloutKeys keys, Clients found) {
+/** The clients that get no candidates. A key that only they read cannot be tried. Immutable. */
+record ClientReaders(RolloutKeys keys, Clients found, Predicate<KnownClient> takesPart) {
+
+    private static final String CONDITION =
+            "all voters and their serving nodes run 0.9.0 or later, and those nodes have READ";
+
+    ClientReaders(RolloutKeys keys, Clients found) {
+        this(keys, found, ClientReaders::isOffered);
+    }
+
+    static boolean isOffered(KnownClient client) {
+        return client.summary().participation().filter(Participation::isOffered).isPresent();
+    }
+
+    private static boolean hasOption(KnownClient client) {
+        return client.summary().participation().isPresent();
+    }
+
+    /** The warning at the start; empty unless a client has asked for candidates in vain. */
+    Optional<String> warning() {
+        return concerned().stream()
+                .filter(ClientReaders::hasOption)
+                .findAny()
+                .map(any -> "clients with confab.client.rollouts get no candidates until " + CONDITION);
+    }
 
     /** The notice at the start; empty if no client has one of the namespaces. It only counts, since any reader may ask for a dry run. */
     Optional<String> notice() {
@@ -25,12 +50,19 @@ record ClientReaders(RolloutKeys keys, Clients found) {
      */
     Optional<String> untried(BitSet unread) {
         BitSet untried = new BitSet();
-        KnownClient.alike(concerned()).forEach(group -> untried.or(keys.matching(group.get(0)::reads)));
-        untried.and(unread);
+        boolean lacksOption = false;
+        for (List<KnownClient> group : KnownClient.alike(concerned())) {
+            BitSet read = keys.matching(group.get(0)::reads);
+            read.and(unread);
+            untried.or(read);
+            lacksOption |= !read.isEmpty() && !hasOption(group.get(0));
+        }
+        String remedy = lacksOption ? "start them with confab.client.rollouts=true" : "see that " + CONDITION;
         return untried.isEmpty()
                 ? Optional.empty()
-                : Optional.of("only clients read " + keys.describe(untried) + ", and they cannot try candidates"
-                        + "; run one instance of their application as a node and resume, or promote it by hand");
+                : Optional.of(
+                        "only clients read " + keys.describe(untried) + ", and they cannot try candidates; " + remedy
+                                + ", or run one instance of their application as a node, and resume; or promote it untested");
     }
 
     /** Why it is unknown whether a client reads the keys of those numbers; empty if it is known. */
@@ -42,6 +74,7 @@ record ClientReaders(RolloutKeys keys, Clients found) {
 
     private List<KnownClient> concerned() {
         return found.all().stream()
+                .filter(takesPart.negate())
                 .filter(client -> !Collections.disjoint(
                         client.layers(), keys.byNamespace().keySet()))
                 .toList();

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -55,6 +56,21 @@ final class Fleet {
         departures.onRound(holders(), nowNanos);
     }
 
+    /**
+     * Takes the clients as this round's survey has found them.
+     *
+     * @param discovered those that may have run for long, although this voter did not know them
+     */
+    void onClients(Round round, List<Member> clients, Set<PeerId> discovered) {
+        runs.keySet().removeIf(node -> !isInAudience(round.nodes().get(node)));
+        clients.stream().filter(this::isInAudience).forEach(client -> {
+            if (discovered.contains(client.id())) {
+                begin(client, false);
+            }
+            update(client, false);
+        });
+    }
+
     private boolean isInAudience(@Nullable Member node) {
         return node != null && NodeAudience.matches(rollout.plan().audience(), node);
     }
@@ -65,7 +81,7 @@ final class Fleet {
             follow(run, run.member.as(MemberState.LEFT));
         }
         if (run == null || (run.hasEnded && node.incarnation() > run.member.incarnation())) {
-            run = begin(node);
+            run = begin(node, !isFirstRound);
         }
         if (!run.hasEnded) {
             follow(run, node);
@@ -73,9 +89,9 @@ final class Fleet {
     }
 
     /** A node that is first seen when it has left had a run too short for a round. One that is first seen dead died earlier. */
-    private NodeRun begin(Member node) {
-        boolean isPast = node.state() == MemberState.DEAD || (isFirstRound && node.state() == MemberState.LEFT);
-        NodeRun run = new NodeRun(node, !isFirstRound, nowNanos);
+    private NodeRun begin(Member node, boolean isNewcomer) {
+        boolean isPast = node.state() == MemberState.DEAD || (!isNewcomer && node.state() == MemberState.LEFT);
+        NodeRun run = new NodeRun(node, isNewcomer, nowNanos);
         NodeRun last = runs.put(node.id(), run);
         run.hasNewName = last == null;
         if (last != null && last.isPermitted) {
@@ -88,7 +104,7 @@ final class Fleet {
         if (!isPast && NodeAudience.includes(rollout, node)) {
             run.take(nowNanos);
         }
-        if (isFirstRound) {
+        if (!isNewcomer) {
             run.wellSinceNanos -= Trial.PROBATION_NANOS_MAX; // it took the candidates before this voter started
         }
         checkAccess(run);
@@ -184,7 +200,7 @@ final class Fleet {
         }
         known.crashes += known.isHolder() ? 1 : 0;
         leave(known);
-        return begin(known.member.as(MemberState.ALIVE));
+        return begin(known.member.as(MemberState.ALIVE), true);
     }
 
     private void onReport(NodeRun run, NodeReport report, BitSet reads) {

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes a {@link Forecast} by running the leader's {@link StepPlanner} over all steps. Not thread-safe. */
 final class Forecaster {
@@ -31,13 +32,26 @@ final class Forecaster {
     private final RolloutKeys keys;
     private final RolloutAccess access;
     private final ClientReaders clients;
+    private final List<List<Participant>> participants;
     private final RolloutRecord rollout;
     private final List<String> steps = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private String leftOutForKey = "";
 
-    Forecaster(Command.StartRollout start, RolloutKeys keys, RolloutAccess access, Clients found) {
-        this.clients = new ClientReaders(keys, found);
+    Forecaster(
+            Command.StartRollout start,
+            RolloutKeys keys,
+            RolloutAccess access,
+            Clients found,
+            VoterReleases.Verdict voters) {
+        boolean mayOffer = voters != VoterReleases.Verdict.TOO_OLD;
+        this.clients = new ClientReaders(keys, found, client -> mayOffer && ClientReaders.isOffered(client));
+        this.participants = Participant.byAlias(found, keys.byNamespace().keySet(), access).values().stream()
+                .map(runs -> runs.stream()
+                        .filter(one -> mayOffer && one.isOffered() && one.isRunning())
+                        .toList())
+                .filter(runs -> !runs.isEmpty())
+                .toList();
         this.plan = start.plan();
         this.isPaused = start.isPaused();
         this.keys = keys;
@@ -53,7 +67,16 @@ final class Forecaster {
     }
 
     Forecast forecast(List<Member> nodes, Reports answers, VoterRisk voters) {
-        String end = end(nodes, answers, voters);
+        List<Participant> newest =
+                participants.stream().map(runs -> runs.get(0)).toList();
+        List<Member> all = Stream.concat(nodes.stream(), newest.stream().map(client -> client.member(0)))
+                .toList();
+        String end = end(all, answers.with(newest, client -> client.preview(keys)), voters);
+        if (participants.stream().anyMatch(runs -> runs.size() > 1)) {
+            warnings.add(
+                    "some clients share a name and a token, and get the candidates together; give each its own confab.node");
+        }
+        clients.warning().ifPresent(warnings::add);
         clients.notice().ifPresent(steps::add);
         return new Forecast(steps, warnings, end);
     }
@@ -211,9 +234,10 @@ final class Forecaster {
                 : ", with " + planner.readers() + " of the " + readers + " that read the keys";
     }
 
-    /** Helps to find a mistyped label. */
+    /** Helps to find a mistyped label. Those of clients are not for every reader. */
     private String otherValues(List<Member> nodes) {
         List<String> labels = nodes.stream()
+                .filter(node -> !ClientAlias.isAlias(node.id().name()))
                 .filter(node -> !node.state().isGone() && node.nodeMetadata().isApplication())
                 .flatMap(node -> node.nodeMetadata().labels().entrySet().stream())
                 .map(label -> label.getKey() + "=" + label.getValue())

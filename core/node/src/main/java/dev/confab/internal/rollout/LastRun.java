@@ -7,6 +7,8 @@ enum LastRun {
     /** It was closed during its probation. That may be a deployment, or a start that failed and ran its shutdown hooks. */
     CLOSED(""),
     DIED("it died after it took the candidates"),
+    /** A client that died. It gets no second try, which could end it again before it has reported the first. */
+    CRASHED("it died after it took the candidates"),
     ENDED_TWICE("it ended twice soon after it took the candidates"),
     UNWELL("it was unwell with the candidates before it restarted");
 
@@ -22,6 +24,6 @@ enum LastRun {
     }
 
     boolean allowsAnotherTry() {
-        return this != ENDED_TWICE && this != UNWELL;
+        return this != CRASHED && this != ENDED_TWICE && this != UNWELL;
     }
 }

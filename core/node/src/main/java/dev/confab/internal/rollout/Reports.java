@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The answers to one round of questions. Immutable.
@@ -45,6 +46,16 @@ record Reports(Map<PeerId, NodeReport> byNode, Map<PeerId, String> certificates,
                     certificates.put(node, certificate);
                 })
                 .thenApply(outdated -> new Reports(byNode, certificates, outdated));
+    }
+
+    /** Returns these and a report for each of those clients. A client counts with the certificate of its serving node. */
+    Reports with(List<Participant> clients, Function<Participant, NodeReport> report) {
+        Reports all = new Reports(new HashMap<>(byNode), new HashMap<>(certificates), outdated);
+        for (Participant client : clients) {
+            all.byNode.put(client.alias(), report.apply(client));
+            all.certificates.put(client.alias(), client.via().certificate());
+        }
+        return all;
     }
 
     /** Returns these without the reports of nodes that lack READ. Their certificates stay. */

@@ -36,6 +36,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -159,35 +160,34 @@ public final class RolloutDriver implements Steppable {
         leftSinceRound.clear();
     }
 
-    private CompletableFuture<Reports> askThose(BiPredicate<RolloutJudge, Member> isNeeded) {
+    private CompletableFuture<Reports> askThose(long term, BiPredicate<RolloutJudge, Member> isNeeded) {
         List<MemberView> asked = members().stream()
                 .filter(node -> judges.values().stream().anyMatch(judge -> isNeeded.test(judge, node.member())))
                 .toList();
         nextRoundNanos = nanoTime.getAsLong() + Math.max(ROUND_NANOS, asked.size() * NANOS_PER_NODE);
         answers = Reports.ask(applications.nodes(), asked)
-                .thenCompose(reports -> askClients().thenApply(done -> reports));
+                .thenCompose(reports -> askClients(term).thenApply(done -> reports));
         return answers;
     }
 
-    private CompletableFuture<Void> askClients() {
-        Set<String> namespaces = judges.values().stream()
-                .flatMap(judge -> judge.namespacesOfClients().stream())
+    private CompletableFuture<Void> askClients(long term) {
+        Set<String> namespaces = Rollouts.open(context.replica().state()).stream()
+                .flatMap(rollout -> rollout.namespaces().stream())
                 .collect(Collectors.toSet());
-        return namespaces.isEmpty()
-                ? CompletableFuture.completedFuture(null)
-                : applications
-                        .clients(namespaces, Question.Detail.WITH_KEYS)
-                        .thenAccept(found -> judges.values().forEach(judge -> judge.onClients(found)));
+        boolean needsKeys = term > 0 && judges.values().stream().anyMatch(RolloutJudge::needsKeysOfClients);
+        return applications
+                .clients(namespaces, needsKeys ? Question.Detail.WITH_KEYS : Question.Detail.SUMMARY)
+                .thenAccept(found -> judges.values().forEach(judge -> judge.onClients(found)));
     }
 
     private void identify() {
-        round = askThose(RolloutJudge::isUnidentified)
+        round = askThose(0, RolloutJudge::isUnidentified)
                 .thenAccept(reports -> judges.values().forEach(judge -> judge.identify(reports)));
     }
 
     private void ask(Ledger own, long term) {
         VoterRisk risk = risk(own);
-        round = askThose((judge, node) -> judge.needsReportOf(node, risk))
+        round = askThose(term, (judge, node) -> judge.needsReportOf(node, risk))
                 .thenCompose(reports -> decide(own, term, reports, risk))
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
@@ -199,7 +199,7 @@ public final class RolloutDriver implements Steppable {
     /** One admission a round: the next has to know which voters this one put at risk. None while a voter closes: it may need the node. */
     private CompletableFuture<Void> decide(Ledger own, long term, Reports reports, VoterRisk risk) {
         List<Command> commands = judges.values().stream()
-                .flatMap(each -> each.decide(reports, risk).stream())
+                .flatMap(each -> decisionOf(each, reports, risk).stream())
                 .toList();
         Stream<CompletableFuture<Void>> controls = commands.stream()
                 .filter(Command.ControlRollout.class::isInstance)
@@ -213,6 +213,15 @@ public final class RolloutDriver implements Steppable {
                                 ? propose(own, term, command)
                                 : CompletableFuture.completedFuture(null)));
         return CompletableFuture.allOf(Stream.concat(controls, admission).toArray(CompletableFuture<?>[]::new));
+    }
+
+    private Optional<Command> decisionOf(RolloutJudge judge, Reports reports, VoterRisk risk) {
+        Optional<Command> decision = judge.decide(reports, risk);
+        if (decision.orElse(null) instanceof Command.ControlRollout control) {
+            judge.clientsNamedIn(control.note())
+                    .forEach(client -> log.info("[{}] rollout {}: {}", self(), control.id(), client));
+        }
+        return decision;
     }
 
     /** Takes all candidates from a node that has to vote. Later rounds choose other holders, if there are any. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides from the nodes' reports what becomes of one open rollout. Stepped from outside: {@link #beginRound} before each round of questions,
- * and {@link #decide} after it. Voters that do not lead only begin rounds, so that a new leader knows who had the candidates. Confined
+ * and {@link #onClients} and {@link #decide} after it. Voters that do not lead only begin rounds, so that a new leader knows who had the candidates. Confined
  * to the node loop.
  */
 final class RolloutJudge {
@@ -35,6 +35,7 @@ final class RolloutJudge {
 
     private final RolloutKeys keys;
     private final Fleet fleet;
+    private final ClientMembers clientMembers;
     private Readers readers;
     private ClientReaders clients;
     private RolloutRecord rollout;
@@ -49,6 +50,7 @@ final class RolloutJudge {
         this.readers = new Readers(rollout, keys);
         this.clients = new ClientReaders(keys, Clients.NONE);
         this.fleet = new Fleet(rollout);
+        this.clientMembers = new ClientMembers(rollout, keys);
     }
 
     /** Takes note of who has the candidates. The observation begins again with each step, each term, and after a pause. */
@@ -60,6 +62,7 @@ final class RolloutJudge {
                 || next.ledTerm() != round.ledTerm();
         if (isRunning(latest) && !isRunning(rollout)) {
             readers = new Readers(latest, keys); // whoever resumes it goes on without the readers that are gone
+            clientMembers.onResumed();
         } else if (readers.isStale(latestAccess)) {
             readers = new Readers(latest, keys);
         }
@@ -69,7 +72,7 @@ final class RolloutJudge {
         if (isNextStep) {
             fleet.departures().onNextStep();
         }
-        fleet.onRound(latest, next, access);
+        fleet.onRound(latest, next.with(clientMembers.members()), access);
         if (beginsAgain) {
             sinceNanos = next.nowNanos();
             fleet.observeAgain();
@@ -108,26 +111,39 @@ final class RolloutJudge {
 
     /** Takes the answers on a voter that does not lead. */
     void identify(Reports reports) {
-        fleet.identify(reports);
+        fleet.identify(clientMembers.addedTo(reports));
     }
 
-    /** The namespaces whose clients it has to know before it decides: none, unless a key has no reader, and a step is over or finds no holder. */
-    Set<String> namespacesOfClients() {
+    /** Whether it has to know what all clients read before it decides: if a key has no reader, and a step is over or finds no holder. */
+    boolean needsKeysOfClients() {
         boolean isDue = isObserved() || (fleet.holders().isEmpty() && mayPauseAfter(PATIENCE_NANOS));
-        return isDue && !readers.unread().isEmpty() ? keys.byNamespace().keySet() : Set.of();
+        return isDue && !readers.unread().isEmpty();
     }
 
     void onClients(Clients found) {
-        clients = new ClientReaders(keys, found);
+        clients = new ClientReaders(keys, needsKeysOfClients() ? found : Clients.NONE);
+        long withdrawn = clientMembers.withdrawn();
+        clientMembers.onSurvey(rollout, found, access, round.nowNanos());
+        List<Member> members = clientMembers.members();
+        fleet.onClients(round.with(members), members, clientMembers.discovered());
+        if (clientMembers.withdrawn() > withdrawn) {
+            readers = new Readers(rollout, keys);
+        }
+    }
+
+    /** See {@link ClientMembers#namedIn}. */
+    List<String> clientsNamedIn(String note) {
+        return clientMembers.namedIn(note);
     }
 
     private boolean asksAll(VoterRisk voters) {
         return needsOtherHolders || isObserved() || !voters.gone().isEmpty();
     }
 
-    Optional<Command> decide(Reports answers, VoterRisk voters) {
+    Optional<Command> decide(Reports ofNodes, VoterRisk voters) {
+        Reports answers = clientMembers.addedTo(ofNodes);
         Reports reports = answers.permittedBy(access);
-        readers.learn(round.nodes().values(), reports.withKeysFor(access));
+        readers.learn(round.with(clientMembers.members()).nodes().values(), reports.withKeysFor(access));
         readers.learnOfLeftOut(answers, access);
         fleet.onReports(reports, readers);
         Optional<String> fault = fault(reports);
@@ -137,6 +153,9 @@ final class RolloutJudge {
             return control(RolloutAction.RESUME, "the leader has replaced holders");
         } else if (rollout.isForRequests()) {
             return conclude(reports);
+        } else if (voters.gone().isEmpty()
+                && clientMembers.isSettling(fleet.holders().size())) {
+            return Optional.empty();
         }
 
         StepPlanner planner = new StepPlanner(rollout, fleet, readers, reports, voters);
@@ -222,7 +241,8 @@ final class RolloutJudge {
         StepEvidence evidence = new StepEvidence(rollout, fleet, readers, reports.withKeysFor(access));
         Optional<String> gap = evidence.gap(keys, sinceNanos)
                 .or(() -> readers.leftOut(access))
-                .or(() -> clients.unknown(readers.unread()));
+                .or(() -> clients.unknown(readers.unread()))
+                .or(() -> clientMembers.gap(readers.unread()));
         Optional<String> untried = clients.untried(readers.unread());
         if (gap.isEmpty() && untried.isPresent()) {
             return control(RolloutAction.PAUSE, untried.get());

@@ -77,6 +77,15 @@ record RolloutKeys(boolean isForRequests, SortedMap<String, SortedSet<String>> b
         return numbers;
     }
 
+    /** Translates the numbers of a client, which knows only the keys in those layers. */
+    BitSet renumbered(BitSet ofClient, List<String> layers) {
+        BitSet numbers = new BitSet();
+        int[] known = matching(namespace -> key -> layers.contains(namespace)).stream()
+                .toArray();
+        ofClient.get(0, known.length).stream().forEach(number -> numbers.set(known[number]));
+        return numbers;
+    }
+
     /** Names the keys of those numbers, for people. */
     String describe(BitSet numbers) {
         List<String> names = byNamespace.entrySet().stream()

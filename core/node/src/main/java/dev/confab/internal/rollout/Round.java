@@ -2,6 +2,8 @@ package dev.confab.internal.rollout;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -12,4 +14,11 @@ import java.util.Set;
  * @param rules the version of the cluster's rules
  * @param left the nodes that said goodbye since the last round; they may be back already
  */
-record Round(long ledTerm, int rules, Map<PeerId, Member> nodes, Set<PeerId> left, long nowNanos) {}
+record Round(long ledTerm, int rules, Map<PeerId, Member> nodes, Set<PeerId> left, long nowNanos) {
+
+    Round with(List<Member> clients) {
+        Map<PeerId, Member> all = new HashMap<>(nodes);
+        clients.forEach(client -> all.put(client.id(), client));
+        return new Round(ledTerm, rules, all, left, nowNanos);
+    }
+}

@@ -35,10 +35,26 @@ final class TrialsFile {
 
     /** Reads it; blocks on the disk. Without a directory nothing is kept. */
     TrialsFile(@Nullable Path directory) {
-        file = directory == null ? null : directory.resolve("trials");
+        this(directory, "trials");
+    }
+
+    private TrialsFile(@Nullable Path directory, String name) {
+        file = directory == null ? null : directory.resolve(name);
         if (file != null && Files.exists(file)) {
             read(file);
         }
+    }
+
+    /** Reads that of a client, and creates its directory. Blocks on the disk. */
+    static TrialsFile ofClient(Path path) {
+        try {
+            Files.createDirectories(path.getParent());
+        } catch (IOException e) {
+            log.debug("the directory of {} cannot be created; each write warns of it", path, e);
+        }
+        TrialsFile trials = new TrialsFile(path.getParent(), path.getFileName().toString());
+        trials.lastRuns.replaceAll((id, lastRun) -> lastRun == LastRun.DIED ? LastRun.CRASHED : lastRun);
+        return trials;
     }
 
     private void read(Path from) {

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
@@ -87,30 +88,30 @@ final class ClientAnswers {
 
     /** Returns the clients, sorted by name. Those that share a name get a hash of their principal and id added. */
     static List<KnownClient> merge(List<Held> all) {
-        Map<ByteBuffer, ClientSummary> summaries = new IdentityHashMap<>();
-        Map<ByteBuffer, ClientKeys> keys = new IdentityHashMap<>();
+        Decoder decoder = new Decoder();
         List<KnownClient> clients = new ArrayList<>();
         byName(latest(all)).forEach((name, namesakes) -> {
             for (Held held : namesakes) {
-                ClientReport report = held.report();
                 String suffix = namesakes.size() == 1
                         ? ""
                         : "#" + Integer.toHexString(held.key().hashCode());
-                try {
-                    clients.add(new KnownClient(
-                            name + suffix,
-                            held.principal(),
-                            held.age(),
-                            report.received(),
-                            report.finished(),
-                            summaries.computeIfAbsent(report.summary(), ClientSummary::decode),
-                            keys.computeIfAbsent(report.keys(), ClientKeys::decode)));
-                } catch (MalformedException e) {
-                    // Only a faulty node passes such a report on. It must not fail the survey.
-                }
+                decoder.client(name + suffix, held).ifPresent(clients::add);
             }
         });
         return clients;
+    }
+
+    /** Returns those of one node's reports whose clients take part in rollouts. */
+    static List<ClientRun> runs(List<Held> all) {
+        Decoder decoder = new Decoder();
+        List<ClientRun> runs = new ArrayList<>();
+        for (Held held : all) {
+            ClientReport report = held.report();
+            decoder.client(report.name().name(), held)
+                    .filter(client -> client.summary().participation().isPresent())
+                    .ifPresent(client -> runs.add(new ClientRun(client, report.id(), report.counter())));
+        }
+        return runs;
     }
 
     /** Behind a load balancer, several nodes have reports of one client. */
@@ -134,5 +135,27 @@ final class ClientAnswers {
             }
         }
         return byName;
+    }
+
+    private static final class Decoder {
+        private final Map<ByteBuffer, ClientSummary> summaries = new IdentityHashMap<>();
+        private final Map<ByteBuffer, ClientKeys> keys = new IdentityHashMap<>();
+
+        /** Empty if it is malformed. Only a faulty or older node passes such a report on, and it must not fail the survey. */
+        Optional<KnownClient> client(String name, Held held) {
+            ClientReport report = held.report();
+            try {
+                return Optional.of(new KnownClient(
+                        name,
+                        held.principal(),
+                        held.age(),
+                        report.received(),
+                        report.finished(),
+                        summaries.computeIfAbsent(report.summary(), ClientSummary::decode),
+                        keys.computeIfAbsent(report.keys(), ClientKeys::decode)));
+            } catch (MalformedException e) {
+                return Optional.empty();
+            }
+        }
     }
 }

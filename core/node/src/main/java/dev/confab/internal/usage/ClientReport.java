@@ -33,7 +33,7 @@ public record ClientReport(
         return new ClientReport(id, GOODBYE, name, received, finished, summary, ClientKeys.NONE.encode());
     }
 
-    ClientReport withParts(ByteBuffer newSummary, ByteBuffer newKeys) {
+    public ClientReport withParts(ByteBuffer newSummary, ByteBuffer newKeys) {
         return new ClientReport(id, counter, name, received, finished, newSummary, newKeys);
     }
 

@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param runsExpressions whether it is a Spring application without {@code exact-values}
  * @param release empty for a client of 0.8.0; {@code unknown} if its classes were repackaged
  * @param sealKeys its private keys for its layers; absent for a client of 0.8.0, or if it has too many
+ * @param participation absent unless it takes part in rollouts
  */
 public record ClientSummary(
         String application,
@@ -29,13 +30,15 @@ public record ClientSummary(
         List<PendingRestart> restarts,
         boolean runsExpressions,
         String release,
-        Optional<List<Keyring.Held>> sealKeys) {
+        Optional<List<Keyring.Held>> sealKeys,
+        Optional<Participation> participation) {
 
     private static final int RESTARTS_MAX = 50;
     private static final int SEAL_KEYS_MAX = 100;
 
     /** Not on the node loop. */
-    public static ClientSummary of(ReadPath reads, NodeMetadata metadata, List<String> layers) {
+    public static ClientSummary of(
+            ReadPath reads, NodeMetadata metadata, List<String> layers, Optional<Participation> participation) {
         return new ClientSummary(
                 metadata.labels().getOrDefault(Application.LABEL, ""),
                 layers,
@@ -43,11 +46,12 @@ public record ClientSummary(
                 reads.beans().pendingRestarts().stream().limit(RESTARTS_MAX).toList(),
                 reads.beans().runsExpressions(),
                 Objects.requireNonNullElse(ClientSummary.class.getPackage().getImplementationVersion(), "unknown"),
-                Optional.of(reads.keyring().onlyFor(layers).held()).filter(keys -> keys.size() <= SEAL_KEYS_MAX));
+                Optional.of(reads.keyring().onlyFor(layers).held()).filter(keys -> keys.size() <= SEAL_KEYS_MAX),
+                participation);
     }
 
     public ByteBuffer encode() {
-        return ByteBuffer.wrap(WireWriter.create()
+        WireWriter summary = WireWriter.create()
                 .writeString(application)
                 .writeList(layers, WireWriter::writeString)
                 .writeList(rejected, (writer, one) -> one.write(writer))
@@ -62,7 +66,9 @@ public record ClientSummary(
                 .writeList(
                         sealKeys.orElse(List.of()),
                         (writer, key) -> writer.writeString(key.prefix()).writeString(key.keyId()))
-                .toBytes());
+                .writeBoolean(participation.isPresent());
+        participation.ifPresent(part -> part.write(summary));
+        return ByteBuffer.wrap(summary.toBytes());
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // it wraps a whole array
@@ -85,7 +91,10 @@ public record ClientSummary(
                         .toList(),
                 reader.readBoolean(),
                 reader.remaining() > 0 ? reader.readString(max) : "",
-                reader.remaining() > 0 ? readSealKeys(reader, max) : Optional.empty());
+                reader.remaining() > 0 ? readSealKeys(reader, max) : Optional.empty(),
+                reader.remaining() > 0 && reader.readBoolean()
+                        ? Optional.of(Participation.read(reader))
+                        : Optional.empty());
     }
 
     private static Optional<List<Keyring.Held>> readSealKeys(WireReader reader, int max) {

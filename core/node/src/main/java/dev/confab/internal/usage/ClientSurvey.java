@@ -1,9 +1,9 @@
 package dev.confab.internal.usage;
 
+import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.wire.WireWriter;
-import dev.confab.internal.usage.ClientReports.Held;
 import dev.confab.internal.usage.Question.Detail;
 import dev.confab.internal.voters.NodeContext;
 import java.util.ArrayList;
@@ -23,6 +23,8 @@ final class ClientSurvey {
     private final NodeContext context;
     private final Survey survey;
     private final MarkedSurvey nodes;
+
+    private record NodeAnswer(PeerId node, String certificate, ClientAnswers.Answer content) {}
 
     /** Also answers other nodes. */
     ClientSurvey(
@@ -51,23 +53,38 @@ final class ClientSurvey {
             return CompletableFuture.completedFuture(Clients.NONE);
         }
         SortedSet<String> silent = new TreeSet<>(unanswered().silentNodes());
-        SortedSet<String> refused = new TreeSet<>();
-        List<Held> held = new ArrayList<>();
+        List<NodeAnswer> answers = new ArrayList<>();
         byte[] question = WireWriter.create()
                 .writeList(namespaces, WireWriter::writeString)
                 .writeBoolean(detail == Detail.WITH_KEYS)
                 .toBytes();
-        return survey.ask(holders, SUBJECT, question, (node, answer) -> {
-                    ClientAnswers.Answer decoded = ClientAnswers.decode(answer);
-                    held.addAll(decoded.reports());
-                    refused.addAll(decoded.refused());
+        return survey.ask(holders, SUBJECT, question, (node, certificate, answer) -> {
+                    answers.add(new NodeAnswer(node, certificate, ClientAnswers.decode(answer)));
                     silent.remove(node.name());
                 })
                 .thenApplyAsync(
-                        outdated -> ClientAnswers.merge(held), context.threads().checks())
-                .thenApplyAsync(
-                        clients -> new Clients(clients, List.copyOf(silent), List.copyOf(refused)),
-                        context.threads().loop());
+                        outdated -> merge(answers, List.copyOf(silent)),
+                        context.threads().checks())
+                .thenApplyAsync(clients -> clients, context.threads().loop());
+    }
+
+    private static Clients merge(List<NodeAnswer> answers, List<String> silent) {
+        return new Clients(
+                ClientAnswers.merge(answers.stream()
+                        .flatMap(answer -> answer.content().reports().stream())
+                        .toList()),
+                silent,
+                answers.stream()
+                        .flatMap(answer -> answer.content().refused().stream())
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                answers.stream()
+                        .map(answer -> new Clients.ServingNode(
+                                answer.node(),
+                                answer.certificate(),
+                                ClientAnswers.runs(answer.content().reports())))
+                        .toList());
     }
 
     /** The result if no node answers. */

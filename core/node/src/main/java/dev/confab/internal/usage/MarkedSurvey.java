@@ -69,8 +69,13 @@ public final class MarkedSurvey {
         });
     }
 
+    /** Counts that node as marked until its next answer. */
+    public void assumeMarked(PeerId node) {
+        marked.add(node);
+    }
+
     /** Returns those of the living nodes whose last answer was marked, and forgets all others. */
-    List<MemberView> markedAmong(List<MemberView> living) {
+    public List<MemberView> markedAmong(List<MemberView> living) {
         List<MemberView> nodes = living.stream()
                 .filter(node -> marked.contains(node.member().id()))
                 .toList();

@@ -190,7 +190,7 @@ final class SimulatedRollout {
         RolloutKeys previewed = RolloutKeys.ofPreview(client.machine.state(), start);
         Map<PeerId, NodeReport> reports = nodes.keySet().stream()
                 .collect(Collectors.toMap(node -> node, node -> report(node, NodeReport.PREVIEW)));
-        return new Forecaster(start, previewed, access(), clients)
+        return new Forecaster(start, previewed, access(), clients, VoterReleases.Verdict.ALL_JUDGE_CLIENTS)
                 .forecast(List.copyOf(nodes.values()), withCertificates(reports), risk())
                 .lines();
     }
@@ -204,9 +204,7 @@ final class SimulatedRollout {
         if (hasLeader) {
             RolloutJudge judge = judges.get(leader());
             VoterRisk risk = risk();
-            if (!judge.namespacesOfClients().isEmpty()) {
-                judge.onClients(clients);
-            }
+            judge.onClients(clients);
             judge.decide(ask(node -> judge.needsReportOf(node, risk)), risk).ifPresent(this::send);
         }
     }

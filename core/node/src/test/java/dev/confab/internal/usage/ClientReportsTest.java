@@ -124,7 +124,14 @@ final class ClientReportsTest {
         List<RejectedRevision> rejected =
                 Collections.nCopies(RejectedRevision.COUNT_MAX, new RejectedRevision(1, "a", "x".repeat(400)));
         ByteBuffer summary = new ClientSummary(
-                        "", List.of("prod", "global"), rejected, List.of(), false, "", Optional.empty())
+                        "",
+                        List.of("prod", "global"),
+                        rejected,
+                        List.of(),
+                        false,
+                        "",
+                        Optional.empty(),
+                        Optional.empty())
                 .encode();
 
         assertThatThrownBy(() -> fill("ann", like.withParts(summary, like.keys())))
@@ -168,6 +175,7 @@ final class ClientReportsTest {
                 List.of(new PendingRestart("other", "a", "b")),
                 false,
                 "",
+                Optional.empty(),
                 Optional.empty());
 
         assertThat(ClientSummary.decode(summary.encode()).restarts()).isEmpty();
@@ -199,8 +207,8 @@ final class ClientReportsTest {
     /** Its revision is its counter. */
     private static ClientReport report(String name, long id, long counter) {
         Token position = new Token(1, 1, 1, counter);
-        ClientSummary summary =
-                new ClientSummary("", List.of("prod", "global"), List.of(), List.of(), false, "", Optional.empty());
+        ClientSummary summary = new ClientSummary(
+                "", List.of("prod", "global"), List.of(), List.of(), false, "", Optional.empty(), Optional.empty());
         return new ClientReport(
                 id, counter, PeerId.of(name), position, position, summary.encode(), ClientKeys.NONE.encode());
     }

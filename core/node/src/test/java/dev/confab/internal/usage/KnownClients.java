@@ -25,7 +25,8 @@ public final class KnownClients {
                 Duration.ZERO,
                 Token.NOWHERE,
                 Token.NOWHERE,
-                new ClientSummary("", List.of(layer), List.of(), List.of(), false, "", Optional.empty()),
+                new ClientSummary(
+                        "", List.of(layer), List.of(), List.of(), false, "", Optional.empty(), Optional.empty()),
                 ClientKeys.decode(ByteBuffer.wrap(keys)));
     }
 }

@@ -6,6 +6,7 @@ import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.PersistentMap;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.rollout.RolloutExcerpt;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +21,9 @@ public final class Excerpt {
 
     /** The header that says when an answer was last known to be complete: in milliseconds after its request arrived, so often negative. */
     public static final String AS_OF = "Confab-As-Of";
+
+    /** The header with which a client asks for rollouts, and a node that offers them names their {@link RolloutExcerpt#tag}. */
+    public static final String ROLLOUTS = "Confab-Rollouts";
 
     public static final String CONTENT_TYPE = "application/vnd.confab.excerpt";
 
@@ -68,6 +72,18 @@ public final class Excerpt {
         base.forEachNamespace(parts::put);
         answer.forEachNamespace(parts::put);
         return with(answer, parts);
+    }
+
+    public static State withRollouts(State excerpt, RolloutExcerpt rollouts) {
+        Map<String, Namespace> parts = new HashMap<>(rollouts.parts());
+        excerpt.forEachNamespace(parts::put);
+        return with(excerpt, parts);
+    }
+
+    public static State withoutRollouts(State excerpt) {
+        Map<String, Namespace> parts = new HashMap<>();
+        excerpt.forEachNamespace(parts::put);
+        return parts.keySet().removeIf(RolloutExcerpt::isPart) ? with(excerpt, parts) : excerpt;
     }
 
     private static State with(State state, Map<String, Namespace> parts) {

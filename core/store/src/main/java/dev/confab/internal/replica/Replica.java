@@ -180,6 +180,14 @@ public final class Replica implements ReplicaView {
         return true;
     }
 
+    /** For a client, whose rollouts come and go without a commit: takes that state if it has the present head. */
+    public void amend(State other) {
+        requireNotTelling();
+        if (other.head().equals(state.head())) {
+            publish(null, other);
+        }
+    }
+
     /**
      * Takes the first commit of a later epoch where it follows this very copy, as on the node whose copy was recovered or restored:
      * for its observers one commit more, and no jump. The recent commits are forgotten all the same: peers, whose copies may be

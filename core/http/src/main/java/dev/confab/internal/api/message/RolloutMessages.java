@@ -65,5 +65,12 @@ public interface RolloutMessages {
     }
 
     record EvidenceView(
-            Map<String, Long> wellMillis, Map<String, String> unwell, List<String> pending, List<String> silent) {}
+            Map<String, Long> wellMillis,
+            Map<String, String> unwell,
+            List<String> pending,
+            List<String> silent,
+            Optional<List<RolloutClient>> clients) {}
+
+    /** @param alias its name in the rollout's note */
+    record RolloutClient(String alias, String name, String principal, boolean holder, String reason) {}
 }

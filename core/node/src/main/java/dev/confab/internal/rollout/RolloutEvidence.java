@@ -1,0 +1,116 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.internal.state.rollout.RolloutRecord;
+import dev.confab.internal.usage.Clients;
+import dev.confab.internal.usage.KnownClient;
+import dev.confab.rollout.Evidence;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** What the nodes and clients of one rollout say, for tools. Each caller gets the names and texts of the clients that it may see. Immutable. */
+public final class RolloutEvidence {
+
+    private final RolloutRecord rollout;
+    private final RolloutAccess access;
+    private final Evidence ofNodes;
+    private final List<Participant> clients;
+
+    /**
+     * @param alias its name in the rollout's record
+     * @param isHolder whether it is to have the candidates, or was when the rollout ended
+     * @param reason why it is unwell, pending or no holder; may be empty
+     */
+    public record ClientFinding(String alias, KnownClient client, boolean isHolder, String reason) {}
+
+    RolloutEvidence(RolloutRecord rollout, RolloutAccess access, Evidence ofNodes, Clients found) {
+        this.rollout = rollout;
+        this.access = access;
+        this.ofNodes = ofNodes;
+        this.clients = Participant.byAlias(found, rollout.namespaces(), access).values().stream()
+                .map(runs -> runs.stream()
+                        .filter(run -> run.hasFault(rollout.id()))
+                        .findFirst()
+                        .orElse(runs.get(0)))
+                .filter(this::isListed)
+                .sorted(Comparator.comparing(one -> one.client().name()))
+                .toList();
+    }
+
+    private boolean isListed(Participant one) {
+        boolean isAwaited =
+                isHolder(one) && one.knows(rollout.id()) && !one.run().isGoodbye();
+        return one.hasFault(rollout.id())
+                || rollout.progress().note().contains(one.alias().name())
+                || (isOpen() && (one.isRunning() || isAwaited));
+    }
+
+    private boolean isOpen() {
+        return rollout.progress().phase().isOpen();
+    }
+
+    private boolean isHolder(Participant one) {
+        return one.isOffered() && hasKeys(one) && NodeAudience.includes(rollout, one.member(0));
+    }
+
+    private boolean hasKeys(Participant one) {
+        return access.hasKeys(one.keyPrefixes(rollout.namespaces()));
+    }
+
+    /** The clients that take part. After the end, those that were unwell or that the note names. */
+    public List<ClientFinding> clients(Predicate<KnownClient> isVisible) {
+        return clients.stream()
+                .filter(one -> isVisible.test(one.client()))
+                .map(one -> new ClientFinding(one.alias().name(), one.client(), isHolder(one), reason(one)))
+                .toList();
+    }
+
+    private String reason(Participant one) {
+        NodeReport.Finding finding = one.report().about(rollout.id());
+        if (one.hasFault(rollout.id()) || !isOpen()) {
+            return finding.fault();
+        } else if (isHolder(one)) {
+            return finding.pendingReason();
+        } else if (!one.isOffered()) {
+            return "a voter or its serving node runs a release before 0.9.0, or that node lacks READ";
+        }
+        return hasKeys(one)
+                ? NodeAudience.whyNot(rollout, one.member(0), RolloutAccess.OFF)
+                : "it lacks " + access.key();
+    }
+
+    /** All holders. A client has its alias if the caller may not see it, or if another has its name. */
+    public Evidence holders(Predicate<KnownClient> isVisible) {
+        SortedMap<String, Duration> well = new TreeMap<>(ofNodes.well());
+        SortedMap<String, String> unwell = new TreeMap<>(ofNodes.unwell());
+        List<String> pending = new ArrayList<>(ofNodes.pending());
+        List<String> silent = new ArrayList<>(ofNodes.silent());
+        Map<String, Long> namesakes = clients.stream()
+                .map(Participant::client)
+                .filter(isVisible)
+                .collect(Collectors.groupingBy(KnownClient::name, Collectors.counting()));
+        clients.stream().filter(one -> isOpen() && isHolder(one)).forEach(one -> {
+            KnownClient client = one.client();
+            NodeReport.Finding finding = one.report().about(rollout.id());
+            boolean isNamed = isVisible.test(client) && namesakes.getOrDefault(client.name(), 0L) == 1;
+            String name = (isNamed ? client.name() : one.alias().name()) + KnownClient.SUFFIX;
+            if (one.hasFault(rollout.id())) {
+                unwell.put(name, isVisible.test(client) ? finding.fault() : Participant.FAULT);
+            } else if (one.run().isGoodbye() || client.age().compareTo(Participant.FRESH_FOR) > 0) {
+                silent.add(name);
+            } else if (finding.wellNanos() >= 0) {
+                well.put(name, Duration.ofNanos(finding.wellNanos()).truncatedTo(ChronoUnit.MILLIS));
+            } else {
+                pending.add(name);
+            }
+        });
+        return new Evidence(well, unwell, pending, silent);
+    }
+}

@@ -1,0 +1,165 @@
+package dev.confab.internal.rollout;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.wire.MalformedException;
+import dev.confab.internal.gossip.wire.WireReader;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.raft.Ledger;
+import dev.confab.internal.usage.MarkedSurvey;
+import dev.confab.internal.voters.NodeContext;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether all voters could judge clients: a leader of 0.8.0 would not see a holder fail. Such a voter has no handler for the
+ * question. A serving node asks each second while its clients have an open rollout, and so the voters also learn which nodes to ask
+ * for reports. Confined to the node loop, except for {@link #verdictSince}.
+ */
+public final class VoterReleases {
+
+    private static final String SUBJECT = "rollouts.clients";
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final NodeContext context;
+    private final MarkedSurvey survey;
+    private final LongSupplier nanoTime;
+    private final AtomicLong askedNanos;
+    private final Set<PeerId> older = new HashSet<>(); // a silent node stays what it was
+    private Set<PeerId> voters = Set.of();
+    private volatile Checked last = new Checked(Verdict.UNKNOWN, 0);
+
+    enum Verdict {
+        UNKNOWN,
+        ALL_JUDGE_CLIENTS,
+        TOO_OLD
+    }
+
+    private record Checked(Verdict verdict, long revision) {}
+
+    /** @param ledger this node's own, or null; called on the loop */
+    public VoterReleases(
+            NodeContext context,
+            Survey plain,
+            MarkedSurvey survey,
+            Supplier<@Nullable Ledger> ledger,
+            LongSupplier nanoTime) {
+        this.context = context;
+        this.survey = survey;
+        this.nanoTime = nanoTime;
+        this.askedNanos = new AtomicLong(nanoTime.getAsLong() - INTERVAL_NANOS);
+        plain.answer(SUBJECT, question -> {
+            List<PeerId> serving = readNames(question);
+            return CompletableFuture.supplyAsync(
+                    () -> answer(serving, ledger.get()), context.threads().loop());
+        });
+    }
+
+    /** The voters, then the serving nodes. */
+    private byte[] answer(List<PeerId> serving, @Nullable Ledger own) {
+        serving.forEach(survey::assumeMarked);
+        WireWriter writer = WireWriter.create();
+        writeNames(
+                writer,
+                own == null
+                        ? List.of()
+                        : own.voters().seats().stream()
+                                .map(seat -> seat.id().node())
+                                .toList());
+        writeNames(
+                writer,
+                survey.markedAmong(context.gossip().applications()).stream()
+                        .map(node -> node.member().id())
+                        .toList());
+        return writer.toBytes();
+    }
+
+    /** For a serving node: the last verdict, unless that is from before that revision. Asks again in the background if that is due. */
+    Verdict verdictSince(long revision) {
+        long asked = askedNanos.get();
+        long now = nanoTime.getAsLong();
+        if (now - asked >= INTERVAL_NANOS && askedNanos.compareAndSet(asked, now)) {
+            context.threads().loop().execute(() -> {
+                var unused = ask(List.of(context.options().node()));
+            });
+        }
+        Checked known = last;
+        return known.revision() >= revision ? known.verdict() : Verdict.UNKNOWN;
+    }
+
+    /** Asks now. Afterwards this node also knows the serving nodes that the voters know. */
+    CompletableFuture<Verdict> ask() {
+        return ask(List.of());
+    }
+
+    private CompletableFuture<Verdict> ask(List<PeerId> serving) {
+        long revision = context.replica().state().revision();
+        Set<PeerId> named = new HashSet<>();
+        List<MemberView> first = likelyVoters();
+        Set<PeerId> asked = first.stream().map(node -> node.member().id()).collect(Collectors.toSet());
+        return askThose(first, serving, named)
+                .thenCompose(done -> askThose(
+                        living(node -> named.contains(node.member().id())
+                                && !asked.contains(node.member().id())),
+                        serving,
+                        named))
+                .thenApply(done -> conclude(named, asked, revision));
+    }
+
+    private List<MemberView> likelyVoters() {
+        PeerId leader = context.route().leader().orElse(null);
+        List<MemberView> likely = living(node -> node.isVoter()
+                || node.member().id().equals(leader)
+                || voters.contains(node.member().id()));
+        return likely.isEmpty() ? context.gossip().applications() : likely;
+    }
+
+    private List<MemberView> living(Predicate<MemberView> isWanted) {
+        return context.gossip().applications().stream().filter(isWanted).toList();
+    }
+
+    private CompletableFuture<Void> askThose(List<MemberView> nodes, List<PeerId> serving, Set<PeerId> named) {
+        WireWriter question = WireWriter.create();
+        writeNames(question, serving);
+        return survey.ask(nodes, SUBJECT, question.toBytes(), (node, answer) -> {
+                    WireReader reader = WireReader.of(answer);
+                    named.addAll(readNames(reader));
+                    readNames(reader).forEach(survey::assumeMarked);
+                    older.remove(node);
+                })
+                .thenAccept(older::addAll);
+    }
+
+    /** If no voter has named the others, all of them are older or silent. */
+    private Verdict conclude(Set<PeerId> named, Set<PeerId> asked, long revision) {
+        older.retainAll(named.isEmpty() ? asked : named);
+        if (!named.isEmpty() || !older.isEmpty()) {
+            voters = named;
+            last = new Checked(
+                    older.isEmpty() ? Verdict.ALL_JUDGE_CLIENTS : Verdict.TOO_OLD, Math.max(revision, last.revision()));
+        }
+        return last.verdict();
+    }
+
+    private static void writeNames(WireWriter writer, List<PeerId> nodes) {
+        writer.writeList(nodes, (same, node) -> same.writeString(node.name()));
+    }
+
+    private static List<PeerId> readNames(WireReader reader) {
+        try {
+            return reader.readList(reader.remaining(), () -> PeerId.of(reader.readString(reader.remaining())));
+        } catch (IllegalArgumentException e) {
+            throw new MalformedException("a node's name is invalid", e);
+        }
+    }
+}
