@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.fixtures.Programs;
+import io.fabric8.certmanager.api.model.v1.Certificate;
+import io.fabric8.certmanager.api.model.v1.CertificateSpec;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -119,6 +124,42 @@ final class ComponentsTest {
                 .filteredOn(port -> port.getContainerPort() == 7600)
                 .extracting(ContainerPort::getProtocol)
                 .containsExactly(null, "UDP");
+    }
+
+    @Test
+    void shouldServeATeamAtTheUrlOfItsClients() throws Exception {
+        Manifest voters = build(EXAMPLES.resolve("applications/voters-with-api"));
+        Manifest team = build(EXAMPLES.resolve("teams/orders"));
+        URI url = URI.create(team.properties().get("confab.client.url"));
+        Service service = voters.first(Service.class);
+        ServicePort port = service.getSpec().getPorts().get(0);
+        Container node = voters.pod().getSpec().getContainers().get(0);
+
+        ManifestsTest.assertRestricted(voters);
+        assertThat(url).hasHost(service.getMetadata().getName() + ".shop.svc").hasPort(port.getPort());
+        assertThat(voters.pod().getMetadata().getLabels())
+                .containsAllEntriesOf(service.getSpec().getSelector());
+        assertThat(node.getPorts())
+                .filteredOn(each -> each.getName().equals(port.getTargetPort().getStrVal()))
+                .map(each -> new EnvVar("CONFAB_HTTP_API_LISTEN", "0.0.0.0:" + each.getContainerPort(), null))
+                .singleElement()
+                .isIn(node.getEnv());
+        assertThat(voters.all(Certificate.class).map(Certificate::getSpec))
+                .filteredOn(certificate -> certificate.getDnsNames().contains(url.getHost()))
+                .map(CertificateSpec::getSecretName)
+                .containsExactly(ManifestsTest.volume(voters, "/etc/confab/api")
+                        .getSecret()
+                        .getSecretName());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"voter secret api, first, 0", "follower api secret, second, 1"})
+    void shouldAddTheApiBesideTheOtherPorts(String components, String position, int index) throws Exception {
+        PodSpec pod = buildTeam(components, position, "").pod().getSpec();
+
+        assertThat(pod.getContainers().get(index).getPorts())
+                .extracting(ContainerPort::getName)
+                .contains("confab", "confab-probes", "confab-api");
     }
 
     @Test

@@ -134,7 +134,7 @@ record Manifest(List<HasMetadata> objects) {
 
     private static String propertyOf(String variable) {
         return variable.toLowerCase(Locale.ROOT)
-                .replaceAll("(confab|tls|labels|history)_", "$1.")
+                .replaceAll("(confab|tls|labels|history|client)_", "$1.")
                 .replace('_', '-');
     }
 

@@ -67,16 +67,36 @@ final class ManifestsTest {
     @ParameterizedTest(name = "{index}")
     @MethodSource("manifests")
     void shouldSetOnlyOptionsThatConfabHas(Manifest manifest) throws IOException {
+        assertThat(manifest.properties()).containsKey("confab.labels.host");
+        assertKnownOptions(manifest);
+    }
+
+    private static void assertKnownOptions(Manifest manifest) throws IOException {
         try (InputStream metadata = Confab.class.getResourceAsStream("/META-INF/spring-configuration-metadata.json")) {
             List<String> options =
                     new JsonMapper().readTree(metadata).path("properties").findValuesAsString("name");
 
             assertThat(manifest.properties().keySet())
                     .filteredOn(name -> name.startsWith("confab."))
-                    .contains("confab.labels.host")
                     .map(name -> name.startsWith("confab.labels.") ? "confab.labels" : name)
                     .isSubsetOf(options);
         }
+    }
+
+    @Test
+    void shouldGiveATeamsClientsWhatRolloutsNeed() throws IOException {
+        Manifest team = Manifest.read("teams/orders/deployment.yaml");
+        Map<String, String> properties = team.properties();
+
+        assertRestricted(team);
+        assertKnownOptions(team);
+        assertThat(properties).containsEntry("confab.client.rollouts", "true").containsKey("confab.node");
+        assertThat(volume(team, properties.get("confab.data-directory")).getEmptyDir())
+                .isNotNull();
+        assertThat(Stream.of("confab.client.token-file", "confab.client.authority"))
+                .map(option -> volume(team, properties.get(option).replaceFirst("/[^/]+$", "")))
+                .allSatisfy(volume -> assertThat(Manifest.text("../../docs/guide/kubernetes.md"))
+                        .contains("create secret generic " + volume.getSecret().getSecretName() + " "));
     }
 
     @ParameterizedTest(name = "{index}")
@@ -289,7 +309,7 @@ final class ManifestsTest {
                 .orElseThrow(() -> new AssertionError("nothing is mounted at " + path));
     }
 
-    private static Volume volume(Manifest manifest, String path) {
+    static Volume volume(Manifest manifest, String path) {
         return manifest.pod().getSpec().getVolumes().stream()
                 .filter(volume -> volume.getName().equals(mount(manifest, path).getName()))
                 .findFirst()
