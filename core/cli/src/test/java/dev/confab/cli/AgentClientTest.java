@@ -9,11 +9,14 @@ import dev.confab.ConfabOptions;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.http.HttpApi;
+import dev.confab.rollout.RolloutPhase;
+import dev.confab.rollout.Step;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code confab agent --url}. */
@@ -89,6 +94,29 @@ final class AgentClientTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
+    @SuppressWarnings("try") // the agent only has to run
+    void shouldTryCandidatesAndAbortThoseThatItsCheckRefuses() throws IOException {
+        String[] options = {
+            "--url=" + url, "--client-rollouts", "--node=mailer", "--check=grep -q 'port=[0-9]' \"$CONFAB_FILE\""
+        };
+        try (RunningAgent agent = RunningAgent.start(() -> run(options))) {
+            await().atMost(PATIENCE).until(() -> Files.exists(file));
+
+            assertThat(end(rollOut("none", Duration.ofMillis(1)))).isEqualTo(RolloutPhase.ABORTED);
+            assertThat(file).hasContent("port=25");
+
+            rollOut("587", Duration.ofMinutes(5));
+            await().atMost(PATIENCE).until(() -> Files.readString(file).contains("port=587"));
+        }
+
+        Ended once = run(Stream.concat(Stream.of(options), Stream.of("--once")).toArray(String[]::new));
+
+        assertThat(once.exitCode()).as(once.err()).isZero();
+        assertThat(file).as("a single run would never withdraw a candidate").hasContent("port=25");
+    }
+
+    @Test
     void shouldTakeThePropertiesOfAnApplication() {
         environment.put("CONFAB_CLIENT_URL", url);
         environment.put("CONFAB_CLIENT_TOKEN_FILE", home.resolve("token").toString());
@@ -132,6 +160,19 @@ final class AgentClientTest {
 
         assertThat(run("--once", "--url=" + url, "--seeds=", "--discovery=").err())
                 .contains("answers 401");
+    }
+
+    private String rollOut(String value, Duration observation) {
+        return node.rollout()
+                .put(OWN, "port", value)
+                .steps(Step.nodes(1))
+                .observe(observation)
+                .start()
+                .join();
+    }
+
+    private RolloutPhase end(String id) {
+        return node.rollout(id).awaitEnd(PATIENCE).join().phase();
     }
 
     private Ended run(String... options) {
