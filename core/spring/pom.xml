@@ -307,8 +307,8 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <!-- That one names types of 4.0; the test of examples/spring sees the health on Boot 3 too. -->
-                  <test>*Test, !MonitoringAutoConfigurationTest</test>
+                  <!-- These name types of 4.0; the test of examples/spring sees the health on Boot 3 too. -->
+                  <test>*Test, !MonitoringAutoConfigurationTest, !ClientBeanRolloutTest</test>
                   <groups>${confab.tests}</groups>
                   <systemPropertyVariables>
                     <simulation.seeds>${simulation.seeds}</simulation.seeds>

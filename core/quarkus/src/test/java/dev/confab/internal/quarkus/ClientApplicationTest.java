@@ -9,6 +9,8 @@ import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.http.HttpApi;
 import dev.confab.internal.framework.HealthReport;
+import dev.confab.rollout.RolloutPhase;
+import dev.confab.rollout.Step;
 import io.quarkus.runtime.ExecutionModeManager;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
@@ -18,6 +20,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +81,17 @@ final class ClientApplicationTest {
     }
 
     @Test
+    void shouldTryTheCandidatesOfRollouts() {
+        SmallRyeConfig config = start(Map.of("confab.client.rollouts", "true"));
+        ConfabBeans.node().orElseThrow().check("batch", () -> config.getValue("batch", Integer.class) > 0);
+
+        assertThat(end(rollOut("0", Duration.ofMinutes(5)))).isEqualTo(RolloutPhase.ABORTED);
+        assertThat(end(rollOut("2", Duration.ofSeconds(1)))).isEqualTo(RolloutPhase.PROMOTED);
+
+        assertThat(config.getValue("batch", Integer.class)).isEqualTo(2);
+    }
+
+    @Test
     void shouldFailItsStartIfTheTokenIsRefused() throws IOException {
         Path other = Files.writeString(home.resolve("other"), "o".repeat(32));
 
@@ -91,6 +105,19 @@ final class ClientApplicationTest {
 
         assertThat(ConfabBeans.node().orElseThrow().isClient()).isFalse();
         assertThat(config.getOptionalValue("batch", Integer.class)).isEmpty();
+    }
+
+    private String rollOut(String value, Duration observation) {
+        return node.rollout()
+                .put(OWN, "batch", value)
+                .steps(Step.nodes(1))
+                .observe(observation)
+                .start()
+                .join();
+    }
+
+    private RolloutPhase end(String id) {
+        return node.rollout(id).awaitEnd(PATIENCE).join().phase();
     }
 
     private SmallRyeConfig start(Map<String, String> systemProperties) {
