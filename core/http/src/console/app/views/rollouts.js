@@ -30,6 +30,7 @@ import { useWork } from '../work.js';
 
 const TONES = /** @type {const} */ ({ running: 'info', paused: 'warn', promoted: 'good', aborted: 'bad' });
 const PENDING_MAX = 50;
+const CLIENTS_MAX = 50;
 
 export function Rollouts() {
     return all(
@@ -51,11 +52,14 @@ export function Rollouts() {
 }
 
 /** @param {import('../ui.js').ViewProps} props */
-export function Rollout({ at: { id } }) {
+export function Rollout({ at }) {
+    const { id } = at;
     const path = `rollouts/${encodeURIComponent(id)}`;
     const found = useApi('Rollout', path);
     const isUnderWay = found.data && isOpen(found.data);
     const evidence = useApi('Evidence', isUnderWay ? `${path}/evidence` : '', { everyMillis: 3000 });
+    const causes = useApi('Evidence', found.data?.phase === 'aborted' ? `${path}/evidence` : '');
+    const clients = (isUnderWay ? evidence : causes).data?.clients;
     const missing = useMissingGrant(found.data?.namespaces ?? []);
     /** @param {string} title @param {string} effect */
     const action = (title, effect) =>
@@ -84,10 +88,11 @@ export function Rollout({ at: { id } }) {
                     action('Abort', 'Everybody gets the old values back.'),
                     muted(missing),
                 ),
-                h('h2', null, 'Nodes'),
+                h('h2', null, clients ? 'Nodes and holding clients' : 'Nodes'),
                 loaded(evidence, (data) => holders(rollout, data)),
             ],
             differences(rollout.differences, found.reveal),
+            clients && clientTable(rollout, clients, at),
         ]),
     );
 }
@@ -134,6 +139,29 @@ function holders({ otherNodes, observationMillis }, { wellMillis, unwell, pendin
         ),
         pending.map((node) => tile('info', node, 'is about to get it')),
         Object.entries(otherNodes).map(([node, why]) => tile('', node, why)),
+    );
+}
+
+/**
+ * The rollout's note has only a client's alias. Holders come first.
+ * @param {Api['Rollout']} rollout @param {NonNullable<Api['Evidence']['clients']>} clients @param {import('../ui.js').ViewProps['at']} at
+ */
+function clientTable(rollout, clients, at) {
+    const skip = Number(at.skip) < clients.length ? Number(at.skip) : 0;
+    const shown = [...clients].sort((a, b) => Number(b.holder) - Number(a.holder)).slice(skip, skip + CLIENTS_MAX);
+    return all(
+        h('h2', null, 'Clients'),
+        table(
+            ['Client', 'Principal', 'Alias', isOpen(rollout) ? 'Has it' : 'Had it', 'Reason'],
+            shown.map(({ name, principal, alias, holder, reason }) => [
+                name,
+                principal,
+                h('code', null, alias),
+                holder ? 'yes' : 'no',
+                reason,
+            ]),
+        ),
+        pages('rollout', at, 'skip', clients.length > skip + CLIENTS_MAX ? skip + CLIENTS_MAX : undefined),
     );
 }
 
