@@ -45,6 +45,7 @@ public final class Main {
         all.put("readers", new ReaderCosts());
         all.put("client", new ClientCosts(100_000));
         all.put("return", new ReturningClients(Integer.getInteger("clients", 120)));
+        all.put("client-rollout", new ClientRollout(Integer.getInteger("clients", 200)));
         all.put("churn", new Churn());
         all.put("disk", new DiskStart());
         all.put("sealed", new SealedStart(List.of(1_000, 10_000)));

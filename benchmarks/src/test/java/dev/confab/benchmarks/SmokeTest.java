@@ -65,6 +65,12 @@ final class SmokeTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldMeasureARolloutAmongClients() throws Exception {
+        assertThat(new ClientRollout(4).run(TINY)).hasSize(3).allSatisfy(SmokeTest::hasFigures);
+    }
+
+    @Test
     void shouldMeasureRegions() throws Exception {
         assertThat(new Regions(2, Duration.ofMillis(10)).run(TINY)).hasSize(4).allSatisfy(SmokeTest::hasFigures);
     }
