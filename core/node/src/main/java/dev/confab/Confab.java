@@ -137,6 +137,7 @@ public final class Confab implements AutoCloseable {
     /**
      * Starts a node. Blocks on the disk and on binding the port, not on other nodes: one that was in a cluster before serves
      * what is on its disk at once, one that is new waits for the others in the background; see {@link #awaitReady}.
+     * A client whose copy on disk came from another URL first asks the new one, which can take some seconds.
      *
      * @throws IllegalStateException where the options do not fit this machine or this data directory, or the bundle cannot be used
      * @throws UncheckedIOException where a port is in use, or the data directory cannot be written and has no copy to read

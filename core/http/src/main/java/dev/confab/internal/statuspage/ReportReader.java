@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +61,7 @@ final class ReportReader {
      * @param listsEmptyNamespaces whether namespaces without keys are listed
      */
     StatusReport read(PageQuery query, boolean hasValues, boolean listsEmptyNamespaces) {
-        CompletableFuture<ClientCount> clients = countClients();
+        Supplier<ClientCount> clients = countClients();
         State state = node.reads().stableState();
         State replicated = node.replica().state();
         Recent recent = recentChanges.at(replicated);
@@ -79,7 +79,7 @@ final class ReportReader {
                 recent.shown(replicated.seals(), hasValues),
                 recent.note(),
                 fleet.fleet(),
-                clients.join().equals(ClientCount.NONE) ? null : clients.join(),
+                clients.get().equals(ClientCount.NONE) ? null : clients.get(),
                 voters,
                 (int) ScheduleIndex.size(state),
                 pending.stream().map(ReportReader::pendingChange).toList(),
@@ -88,10 +88,10 @@ final class ReportReader {
     }
 
     /** Only on the leader, as {@link #problems}. The page needs no token, so it has neither their names nor their texts. */
-    private CompletableFuture<ClientCount> countClients() {
+    private Supplier<ClientCount> countClients() {
         boolean isLeader =
                 node.cluster().leader().equals(Optional.of(node.cluster().self().id()));
-        return isLeader ? node.surveys().clientCount() : CompletableFuture.completedFuture(ClientCount.NONE);
+        return isLeader ? node.surveys().clientCount() : () -> ClientCount.NONE;
     }
 
     /** Only the leader asks the other nodes: if every page did, a monitored fleet would send a question for each pair of nodes. */

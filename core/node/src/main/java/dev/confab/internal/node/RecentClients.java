@@ -2,7 +2,6 @@ package dev.confab.internal.node;
 
 import dev.confab.internal.usage.ClientCount;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -21,8 +20,8 @@ final class RecentClients {
         this.askedNanos = nanoTime.getAsLong() - RecentReports.KEPT.toNanos();
     }
 
-    /** Completes within half a second: with the previous count, if the new one takes longer or fails. */
-    synchronized CompletableFuture<ClientCount> count() {
+    /** Begins to count. The result blocks for half a second at most, and gives the previous count if the new one takes longer or fails. */
+    synchronized Supplier<ClientCount> count() {
         long nowNanos = nanoTime.getAsLong();
         if (nowNanos - askedNanos >= RecentReports.KEPT.toNanos()) {
             ClientCount previous = latest.getNow(fallback).asOutdated();
@@ -30,7 +29,12 @@ final class RecentClients {
             latest = survey.get().exceptionally(failure -> previous);
             askedNanos = nowNanos;
         }
-        long leftNanos = askedNanos + RecentReports.WAIT_MAX.toNanos() - nowNanos;
-        return latest.copy().completeOnTimeout(fallback, leftNanos, TimeUnit.NANOSECONDS);
+        CompletableFuture<ClientCount> counting = latest;
+        ClientCount previous = fallback;
+        long untilNanos = askedNanos + RecentReports.WAIT_MAX.toNanos();
+        return () -> {
+            RecentReports.await(counting, untilNanos - nanoTime.getAsLong());
+            return counting.getNow(previous);
+        };
     }
 }

@@ -40,15 +40,18 @@ public final class RecentReports {
     /** Returns them sorted by node. Blocks for half a second at most; later answers are there for the next call. */
     public List<NodeReport> get() {
         Round round = round();
-        long leftNanos = round.startNanos() + WAIT_MAX.toNanos() - nanoTime.getAsLong();
+        await(round.end(), round.startNanos() + WAIT_MAX.toNanos() - nanoTime.getAsLong());
+        return List.copyOf(round.reports().values());
+    }
+
+    static void await(CompletableFuture<?> survey, long atMostNanos) {
         try {
-            round.end().get(leftNanos, TimeUnit.NANOSECONDS);
+            survey.get(atMostNanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             // what has arrived so far is the result
         }
-        return List.copyOf(round.reports().values());
     }
 
     private synchronized Round round() {

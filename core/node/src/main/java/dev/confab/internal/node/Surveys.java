@@ -113,8 +113,8 @@ public final class Surveys {
         return onLoop(() -> applications.ask(new HealthSurvey.WhatIsRejected()));
     }
 
-    /** Completes within half a second, with a count that may be some seconds old. */
-    public CompletableFuture<ClientCount> clientCount() {
+    /** Begins to count. The result blocks for half a second at most, and may be some seconds old. */
+    public Supplier<ClientCount> clientCount() {
         return recentClients.count();
     }
 
