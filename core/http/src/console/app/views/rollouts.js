@@ -88,7 +88,7 @@ export function Rollout({ at }) {
                     action('Abort', 'Everybody gets the old values back.'),
                     muted(missing),
                 ),
-                h('h2', null, clients ? 'Nodes and holding clients' : 'Nodes'),
+                h('h2', null, clients ? 'Nodes, and clients that have it' : 'Nodes'),
                 loaded(evidence, (data) => holders(rollout, data)),
             ],
             differences(rollout.differences, found.reveal),
