@@ -42,7 +42,7 @@ final class RolloutNode {
                     .lines()
                     .map(line -> line.split(" ", 2))
                     .map(words -> rollOut(confab, words[0], Duration.parse(words[1])))
-                    .forEach(end -> System.out.println(end.phase() + " " + end.note()));
+                    .forEach(end -> System.out.println(end.phase().name() + " " + end.note()));
         }
     }
 
