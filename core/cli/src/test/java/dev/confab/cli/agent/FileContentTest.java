@@ -197,6 +197,19 @@ final class FileContentTest {
                 .hasMessageContaining("prod/acme,prod,global");
     }
 
+    @Test
+    void shouldWriteRulesAsTheyAreIfTheyDoNotResolve() {
+        set("testers[0]=ann;staff=bob");
+        bench.follow("to=~/a.json");
+
+        assertThat(bench.put("flags.a", "true if id = ${testers}; false")).isEmpty();
+        assertThat(bench.put("flags.b", "true if id = ${staff}; false")).isEmpty();
+        assertThat(bench.put("flags.c", "true if id = ${none} false")).isEmpty();
+
+        assertThat(json()).contains("id = ${testers};", "id = bob;", "${none}");
+        assertThat(bench.put("flags.url", "https://${none}/?a=b")).isNotEmpty();
+    }
+
     private void set(String values) {
         Map<String, String> map = new LinkedHashMap<>();
         for (String pair : values.split(";", -1)) {

@@ -1,10 +1,13 @@
 package dev.confab.internal.settings;
 
 import dev.confab.internal.replica.LayeredValues;
+import dev.confab.internal.state.FlagIndex;
 import dev.confab.internal.state.KeyGroups;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The text of one key as a setting would read it. Immutable.
@@ -12,6 +15,9 @@ import java.util.Set;
  * @param isSecret whether a sealed value is in it
  */
 public record ResolvedText(String text, boolean isSecret) {
+
+    /** Only a condition can name a list. Rules with a mistake elsewhere match too. */
+    private static final Pattern CONDITION = Pattern.compile("(?i)\\bif[\\s\"][^=]{1,1000}+=");
 
     /**
      * Reads that key, in any spelling.
@@ -29,13 +35,26 @@ public record ResolvedText(String text, boolean isSecret) {
                 throw new IllegalArgumentException("no layer has this key; check its name, or put it");
             }
             String spelled = spellings.get(0);
-            String text = resolvePlaceholders ? texts.text(spelled) : values.readable(spelled);
+            String text = resolvePlaceholders ? resolved(spelled, texts) : values.readable(spelled);
             return new ResolvedText(
                     Objects.requireNonNull(text),
                     values.sealedNamespaceOf(spelled) != null || texts.secrets().firstSecret() != null);
         } finally {
             keysRead.add(KeyGroups.uniform(key));
             keysRead.addAll(texts.asked().keys());
+        }
+    }
+
+    /** The placeholders of a flag's rules name lists, which a text cannot always hold. Such rules stay as they are. */
+    private static @Nullable String resolved(String key, EffectiveTexts texts) {
+        try {
+            return texts.text(key);
+        } catch (IllegalArgumentException e) {
+            if (FlagIndex.isBelowFlags(key)
+                    && CONDITION.matcher(texts.unresolved(key)).find()) {
+                return texts.unresolved(key);
+            }
+            throw e;
         }
     }
 

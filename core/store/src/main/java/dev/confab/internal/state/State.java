@@ -39,6 +39,8 @@ public final class State {
 
     private volatile @Nullable Census census;
 
+    private volatile FlagIndex flagIndex = new FlagIndex();
+
     /** See {@link Tombstones}; -1 if no commit led here. */
     private volatile long spareTombstones = -1;
 
@@ -178,6 +180,7 @@ public final class State {
             spare = Tombstones.spare(next);
         }
         next.spareTombstones = spare;
+        next.flagIndex = flagIndex.after(commit.changes());
         next.seals = keepsSeals ? seals : null;
         Census known = census;
         if (known != null && commit.settings().isEmpty()) {
@@ -273,6 +276,10 @@ public final class State {
         PersistentMap.Edit<Namespace> shown = namespaces.edit();
         admitted.namespaces().forEach(name -> shown.put(name, namespace(name).with(admitted.valuesIn(name))));
         return new State(stable, shown.build(), candidates);
+    }
+
+    FlagIndex flagIndex() {
+        return flagIndex;
     }
 
     PersistentMap<Namespace> namespaces() {
