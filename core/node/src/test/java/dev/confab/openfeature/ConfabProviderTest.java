@@ -12,6 +12,7 @@ import dev.confab.rollout.Usage;
 import dev.confab.settings.Flag;
 import dev.confab.settings.Rejection;
 import dev.confab.settings.Subject;
+import dev.confab.testing.LogCapture;
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.ErrorCode;
 import dev.openfeature.sdk.EvaluationContext;
@@ -54,6 +55,42 @@ final class ConfabProviderTest {
     void close() {
         api.shutdown();
         confab.close();
+    }
+
+    @Test
+    void shouldLogWrongRulesOnceWithoutRejectingThem() {
+        try (LogCapture log = new LogCapture()) {
+            for (String rules : List.of("true if id = a b; false", "disabled", "true if id = ${none}; false")) {
+                web.put("flags.wrong", rules).join();
+                for (int i = 0; i < 3; i++) {
+                    web.put("other", rules + i).join();
+                    assertThat(client.getBooleanValue("wrong", true)).isTrue();
+                }
+            }
+
+            assertThat(log.lines())
+                    .filteredOn(line -> line.contains("cannot be evaluated"))
+                    .hasSize(3);
+            assertThat(confab.status().rejectedValues()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldLogWrongRulesOnceIfALowerLayerTakesTheirPlace() {
+        confab.map("prod").put("flags.wrong", "true").join();
+        web.put("flags.wrong", "disabled").join();
+        try (LogCapture log = new LogCapture()) {
+            assertThat(client.getBooleanValue("wrong", false)).isTrue();
+            assertThat(confab.layered("prod", "web")
+                            .flag("wrong", Boolean.class, false)
+                            .get(Subject.of("ann")))
+                    .isTrue();
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(log.lines())
+                            .filteredOn(line -> line.contains("does not fit"))
+                            .hasSize(1));
+        }
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.confab.settings.Flag;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -21,6 +22,9 @@ public final class FlagLookup {
     private final SettingHub hub;
     private final LayeredView view;
     private final Map<Key, Result<?>> results = new ConcurrentHashMap<>();
+
+    /** By uniform key, the revision of the wrong rules that were logged last. */
+    private final Map<String, Long> logged = new ConcurrentHashMap<>();
 
     /** Why there is no flag to read. */
     public enum Problem {
@@ -81,9 +85,24 @@ public final class FlagLookup {
             return new Found<>(hub.flag(view.layers(), name, type, unset));
         }
         List<ResolvedValue<?>> untyped = resolve(name, String.class, values);
+        logOnce(FlagText.key(name), typed);
         return isAnyMade(untyped)
                 ? new Failed<>(Problem.WRONG_TYPE, firstReason(typed), new WeakReference<>(values))
                 : new Failed<>(Problem.BAD_RULES, firstReason(untyped), new WeakReference<>(values));
+    }
+
+    /** Callers seldom look at an error code, and a rejection would fail waits and rollouts. */
+    private void logOnce(String key, List<ResolvedValue<?>> resolved) {
+        long revision = resolved.stream()
+                .flatMap(each -> each.refused().stream())
+                .map(ResolvedValue.Refused::value)
+                .filter(Objects::nonNull)
+                .mapToLong(value -> value.revision())
+                .max()
+                .orElse(0);
+        if (!Objects.equals(logged.put(KeyGroups.uniform(key), revision), revision)) {
+            hub.warnUnusableFlag(key, view, firstReason(resolved));
+        }
     }
 
     /** If another thread has bound the flag meanwhile, that one counts. */
@@ -99,6 +118,7 @@ public final class FlagLookup {
     /** Closes the flags whose keys were removed, so that they no longer count as read. */
     public void closeRemoved() {
         LayeredValues values = view.present();
+        logged.keySet().removeIf(key -> !hasKey(key, values));
         results.forEach((key, result) -> {
             if (!hasKey(key.uniform(), values) && results.remove(key, result)) {
                 close(result);

@@ -316,6 +316,15 @@ public final class SettingHub implements LayeredViews.Observer {
         log.warn("[{}] {} is still being made for the first time and has its default until then", node, updater);
     }
 
+    void warnUnusableFlag(String key, LayeredView view, String reason) {
+        log.warn(
+                "[{}] {} in {} cannot be evaluated: {}; callers get their default until its rules fit",
+                node,
+                key,
+                view,
+                reason);
+    }
+
     void warnRewritten(String namespace, String key) {
         log.warn(
                 "[{}] the sealed value of {} in {} has a placeholder with a default, and settings resolve that as in any"
