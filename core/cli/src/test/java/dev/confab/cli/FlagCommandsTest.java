@@ -45,6 +45,16 @@ final class FlagCommandsTest {
     }
 
     @Test
+    void shouldSayThatAFlagIsNewAndNameASimilarOne() {
+        for (int i = 0; i < 60; i++) {
+            node.map("typo").put("flags.a" + i, "true").join();
+        }
+        assertThat(done("flag set typo payments true").err()).endsWith("payments is new in typo\n");
+        assertThat(done("flag set typo/web paymnets false").err()).contains("(did you mean payments?)");
+        assertThat(done("flag set typo/web payments false").err()).isEmpty();
+    }
+
+    @Test
     void shouldSetListAndTryFlags() {
         done("flag set life/web new-login", "true if tier = beta, staff; false");
         done("flag set life passwordless-login true --for 1h");
@@ -103,9 +113,13 @@ final class FlagCommandsTest {
         assertThat(refused.err()).contains("${testers:}", "\n  " + " ".repeat(rules.indexOf('$')) + "^\n");
 
         done("flag set lists/web x", "true if id = ${testers:}; false");
-        done("flag set lists/web x --layers lists/web,shared,lists,global", rules);
+        assertThat(done("flag set lists/web x --layers lists/web,shared,lists,global", rules)
+                        .err())
+                .isEmpty();
         done("put lists testers bob");
-        assertThat(done("flag set lists/web passwordless", rules).err()).isEmpty();
+        assertThat(done("flag set lists/web passwordless", rules).err())
+                .hasLineCount(1)
+                .contains("is new");
     }
 
     @Test

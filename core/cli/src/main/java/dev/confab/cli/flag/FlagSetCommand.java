@@ -19,6 +19,7 @@ import dev.confab.internal.flags.FlagText;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.ValueSyntax;
+import dev.confab.internal.write.FlagListFault;
 import dev.confab.internal.write.FlagWarnings;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,13 +78,20 @@ public final class FlagSetCommand extends ValueCommand {
             throw new IllegalArgumentException("nothing was written: the rules have a mistake "
                     + (mayQuote ? e.getMessage() + caret(rules, e.index()) : "at character " + (e.index() + 1)));
         }
-        requireStoredSpelling(cluster);
+        Optional<List<FlagView>> stored = stored(cluster);
+        stored.ifPresent(this::requireStoredSpelling);
         List<String> warnings = new ArrayList<>(FlagWarnings.of(namespace, key, rules, isSealed));
         checkLists(cluster, parsed, mayQuote ? rules : "").ifPresent(warnings::add);
 
+        if (stored.filter(List::isEmpty).isPresent()) {
+            warnings.add(NewFlagNote.of(cluster, namespace, name));
+        }
         // A node may repeat these warnings, and an older one advises to escape the placeholders.
         Set<String> omitted = new HashSet<>(warnings);
         ValueSyntax.warning(namespace, key, rules, isSealed).ifPresent(omitted::add);
+        // The node does not know the added layers, in which the lists were looked for above.
+        parsed.placeholders().forEach(list -> omitted.add(FlagListFault.MISSING.warning(namespace, key, list.key())));
+        omitted.add(FlagListFault.MISSING.warning(namespace, key, null));
         return put(cluster, key, rules, new WarningFilter(omitted)).withWarnings(warnings);
     }
 
@@ -93,8 +101,11 @@ public final class FlagSetCommand extends ValueCommand {
     }
 
     /** Applications reject a flag that one layer has in two spellings. */
-    private void requireStoredSpelling(ClusterClient cluster) {
-        List<String> stored = storedSpellings(cluster);
+    private void requireStoredSpelling(List<FlagView> flags) {
+        List<String> stored = flags.stream()
+                .filter(flag -> flag.layer().equals(namespace))
+                .map(FlagView::name)
+                .toList();
         if (!stored.isEmpty() && !stored.contains(name)) {
             throw new RefusedException("nothing was written: " + namespace + " has this flag as "
                     + Escapes.line(stored.get(0)) + "; use that name");
@@ -102,15 +113,12 @@ public final class FlagSetCommand extends ValueCommand {
     }
 
     /** Empty if the node cannot list the flag, which must not keep anybody from switching it off. */
-    private List<String> storedSpellings(ClusterClient cluster) {
+    private Optional<List<FlagView>> stored(ClusterClient cluster) {
         ApiRequest request = ApiRequest.inNamespace("GET", "flags", namespace).withText("name", name);
         try {
-            return cluster.send(request, FlagPage.class).flags().stream()
-                    .filter(flag -> flag.layer().equals(namespace))
-                    .map(FlagView::name)
-                    .toList();
+            return Optional.of(cluster.send(request, FlagPage.class).flags());
         } catch (Problem e) {
-            return List.of();
+            return Optional.empty();
         }
     }
 

@@ -2,7 +2,7 @@ package dev.confab.internal.write;
 
 import dev.confab.internal.flags.FlagSyntaxException;
 import dev.confab.internal.flags.FlagText;
-import dev.confab.internal.state.KeyGroups;
+import dev.confab.internal.state.FlagIndex;
 import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.ValueSyntax;
 import dev.confab.settings.ValueType;
@@ -11,6 +11,10 @@ import java.util.regex.Pattern;
 
 /** What the writer of a flag's rules should know. Keys below {@code flags.} may also hold any other text, which gets no warning. Pure. */
 public final class FlagWarnings {
+
+    /** What rejected rules lead to. */
+    static final String CONSEQUENCE =
+            "running applications keep their last good rules, and those that start take a lower layer's or their default";
 
     private static final String WORD = "(?:\"[^\"]{0,200}+\"|[^\\s;,=!<>%\"]++)";
 
@@ -22,6 +26,12 @@ public final class FlagWarnings {
     private static final Pattern BOOLEAN_RULE =
             Pattern.compile("(?is)\\s*+(?:true|false)\\s++\\w.*(?:=\\s*+[^\\s=]++|%|[;,]\\s*+(?:true|false));?\\s*+");
 
+    /** One clause that begins with no boolean, and is a share alone or capitalized as a sentence: "Free for 10%". */
+    private static final Pattern PROSE = Pattern.compile("\\s*+(?!(?i:true|false|on|off|yes|no)\\s)"
+            + "(?:\\p{Lu}\\p{Ll}++\\s[^;]*+|\\p{L}++\\s++for\\s++[\\d.,]++\\s*+%\\s*+)");
+
+    private static final Pattern TRUE_OR_FALSE = Pattern.compile("(?i)(?:^|;)\\s*+(?:true|false)(?:$|[\\s;])");
+
     /** A longer text is judged by {@link #RULE} alone, which takes linear time. */
     private static final int BOOLEAN_RULE_CHARS_MAX = 1_000;
 
@@ -29,12 +39,7 @@ public final class FlagWarnings {
 
     /** Whether the key is {@code flags.} in any spelling, followed by the name of a flag. An item of a list is no flag. */
     public static boolean isFlag(String key) {
-        int dot = key.indexOf('.');
-        return dot >= FlagText.PREFIX.length() - 1
-                && "fF-_".indexOf(key.charAt(0)) >= 0 // every write asks, so most keys must cost nothing
-                && !key.contains("[")
-                && FlagText.isName(FlagText.nameOf(key))
-                && KeyGroups.uniform(key).startsWith(FlagText.PREFIX);
+        return FlagIndex.isBelowFlags(key) && FlagText.isName(FlagText.nameOf(key));
     }
 
     /** A guess at what the writer meant; only {@link FlagText#parse} says what is valid. */
@@ -42,9 +47,21 @@ public final class FlagWarnings {
         return isFlag(key)
                 && !value.stripLeading().startsWith("{")
                 && !value.stripLeading().startsWith("[")
+                && !PROSE.matcher(value).matches()
                 && (RULE.matcher(value).find()
                         || (value.length() <= BOOLEAN_RULE_CHARS_MAX
                                 && BOOLEAN_RULE.matcher(value).matches()));
+    }
+
+    /** A guess at whether applications read that text as a boolean flag. A 0 or 1 is more likely a number. */
+    static boolean looksBoolean(String key, String value) {
+        try {
+            FlagText rules = FlagText.parse(value);
+            return TRUE_OR_FALSE.matcher(value).find()
+                    || (givesOnlyBooleans(rules) && !List.of("0", "1").containsAll(rules.values()));
+        } catch (FlagSyntaxException e) {
+            return looksLikeRules(key, value) && TRUE_OR_FALSE.matcher(value).find();
+        }
     }
 
     /** Whether masks leave the text as it is. */
@@ -83,9 +100,14 @@ public final class FlagWarnings {
                     .map(warning -> subject + " are valid, but " + warning)
                     .toList();
         } catch (FlagSyntaxException e) {
-            return List.of(subject + " have a mistake, so applications keep their last good ones; it is "
+            return List.of(subject + " have a mistake, so " + CONSEQUENCE + "; it is "
                     + (mayQuote ? e.getMessage() : "at character " + (e.index() + 1)));
         }
+    }
+
+    static String ofType(String namespace, String key) {
+        return "the rules of " + key + " in " + namespace
+                + " give a value that is not true or false; if the flag is a boolean, " + CONSEQUENCE;
     }
 
     /** For rules that a schema refuses, since it checks the whole text and not each value in it. */
