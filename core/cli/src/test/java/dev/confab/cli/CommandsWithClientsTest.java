@@ -247,6 +247,27 @@ final class CommandsWithClientsTest {
         assertThat(size.get()).isEqualTo(1);
     }
 
+    @Test
+    void shouldShowWhichClientAbortedARolloutAndWhy() throws IOException {
+        Setting<Integer> size = client("canary-1", "canaries", ClientOptions::rollouts)
+                .layered("canaries")
+                .setting("size", Integer.class, 0);
+        adoption(put("canaries", "size", "1"));
+        String id = shop.node()
+                .rollout()
+                .put("canaries", "size", "many")
+                .steps(Step.nodes(1))
+                .start()
+                .join();
+
+        String note = shop.node().rollout(id).awaitEnd(PATIENCE).join().note();
+        Ended shown = shop.run("rollout", "show", id);
+
+        assertThat(note).contains("is unwell").doesNotContain("canary-1", "size");
+        assertThat(shown.out()).containsPattern("canary-1 +token:\\S+ +client-\\w+ +yes +.*size");
+        assertThat(size.get()).isEqualTo(1);
+    }
+
     private Confab client(String name, String namespace) throws IOException {
         return client(name, namespace, UnaryOperator.identity());
     }

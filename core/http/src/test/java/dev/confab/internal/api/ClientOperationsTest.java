@@ -2,7 +2,12 @@ package dev.confab.internal.api;
 
 import static dev.confab.testing.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import dev.confab.ClientOptions;
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.access.Credential;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.json.TestJson;
@@ -11,6 +16,8 @@ import dev.confab.internal.usage.ClientReport;
 import dev.confab.internal.usage.ClientSummary;
 import dev.confab.internal.usage.RejectedRevision;
 import dev.confab.model.Token;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -123,6 +130,37 @@ final class ClientOperationsTest extends SharedCluster {
 
         assertThat(plain).contains("hunter2");
         assertThat(masked).contains(rejection, "quoting").doesNotContain("hunter2");
+    }
+
+    @Test
+    void shouldNameAHolderOnlyToThoseWhoMaySeeIt() {
+        ClientOptions neighbour = ClientOptions.of("http://127.0.0.1:" + admin.port(), "prod/neighbour")
+                .token(Credential.jwt(admin.token()))
+                .rollouts();
+        String id = served.voter
+                .rollout()
+                .put("prod", "tried", "2")
+                .to(Audience.nodes().label("canary", "yes"))
+                .steps(Step.nodes(1))
+                .paused()
+                .start()
+                .join();
+        String request = "GET rollouts/" + id + "/evidence";
+        try (Confab client = Confab.start(ConfabOptions.builder()
+                .node("zebrafinch")
+                .label("canary", "yes")
+                .client(neighbour)
+                .build())) {
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> client.map("prod").get("tried").isPresent());
+
+            assertThat(admin.send(request).is("200").text()).contains("zebrafinch (client)", "token:admin");
+            assertThat(served.orders.send(request).is("200").text())
+                    .containsPattern("client-\\w+ \\(client\\)")
+                    .doesNotContain("zebrafinch", "token:admin");
+        } finally {
+            applied(served.voter.rollout(id).abort());
+        }
     }
 
     /** Returns the revision, once the serving node has it. */

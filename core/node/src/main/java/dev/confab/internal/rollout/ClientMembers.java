@@ -47,7 +47,7 @@ final class ClientMembers {
         discovered.clear();
         reported.forEach(this::addIfNew);
         clients.forEach((alias, client) -> client.onReports(reported.getOrDefault(alias, List.of()), nowNanos));
-        noteServingNodes(found);
+        noteServingNodes(found, access);
         clients.values().forEach(client -> client.updateState(rollout, nowNanos));
         clients.values()
                 .removeIf(client -> !reported.containsKey(client.member().id()) && isPast(client));
@@ -63,9 +63,12 @@ final class ClientMembers {
     }
 
     /** Silence proves nothing while a serving node fails, or while the client's last one is away: its URL may lead to no other. */
-    private void noteServingNodes(Clients found) {
+    private void noteServingNodes(Clients found, RolloutAccess access) {
         Set<PeerId> before = answered;
-        answered = found.servingNodes().stream().map(Clients.ServingNode::id).collect(Collectors.toSet());
+        answered = found.servingNodes().stream()
+                .filter(node -> access.permits(node.certificate()))
+                .map(Clients.ServingNode::id)
+                .collect(Collectors.toSet());
         everAnswered.addAll(answered);
         silentNodes = found.silentNodes();
         boolean haveAllAnswered = silentNodes.isEmpty() && answered.containsAll(before);

@@ -1,14 +1,16 @@
 package dev.confab.internal.rollout;
 
 import dev.confab.internal.text.NameList;
+import dev.confab.internal.usage.ClientSummary;
 import dev.confab.internal.usage.Clients;
 import dev.confab.internal.usage.KnownClient;
-import dev.confab.internal.usage.Participation;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The clients that get no candidates. A key that only they read cannot be tried. Immutable. */
 record ClientReaders(RolloutKeys keys, Clients found, Predicate<KnownClient> takesPart) {
@@ -16,12 +18,20 @@ record ClientReaders(RolloutKeys keys, Clients found, Predicate<KnownClient> tak
     private static final String CONDITION =
             "all voters and their serving nodes run 0.9.0 or later, and those nodes have READ";
 
+    /** If none of them takes part. */
     ClientReaders(RolloutKeys keys, Clients found) {
-        this(keys, found, ClientReaders::isOffered);
+        this(keys, found, client -> false);
     }
 
-    static boolean isOffered(KnownClient client) {
-        return client.summary().participation().filter(Participation::isOffered).isPresent();
+    /** Leaves out those that get candidates, and whose reports the leader believes. */
+    static ClientReaders withoutParticipants(RolloutKeys keys, Clients found, RolloutAccess access) {
+        Set<ClientSummary> believed = found.servingNodes().stream()
+                .filter(node -> access.permits(node.certificate()))
+                .flatMap(node -> node.runs().stream())
+                .filter(run -> run.participation().isOffered())
+                .map(run -> run.client().summary())
+                .collect(Collectors.toSet());
+        return new ClientReaders(keys, found, client -> believed.contains(client.summary()));
     }
 
     private static boolean hasOption(KnownClient client) {

@@ -45,7 +45,8 @@ final class Forecaster {
             Clients found,
             VoterReleases.Verdict voters) {
         boolean mayOffer = voters != VoterReleases.Verdict.TOO_OLD;
-        this.clients = new ClientReaders(keys, found, client -> mayOffer && ClientReaders.isOffered(client));
+        this.clients =
+                mayOffer ? ClientReaders.withoutParticipants(keys, found, access) : new ClientReaders(keys, found);
         this.participants = Participant.byAlias(found, keys.byNamespace().keySet(), access).values().stream()
                 .map(runs -> runs.stream()
                         .filter(one -> mayOffer && one.isOffered() && one.isRunning())

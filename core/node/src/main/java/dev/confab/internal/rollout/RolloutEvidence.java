@@ -24,6 +24,8 @@ public final class RolloutEvidence {
     private final List<Participant> clients;
 
     /**
+     * One client.
+     *
      * @param alias its name in the rollout's record
      * @param isHolder whether it is to have the candidates, or was when the rollout ended
      * @param reason why it is unwell, pending or no holder; may be empty
@@ -81,9 +83,10 @@ public final class RolloutEvidence {
         } else if (!one.isOffered()) {
             return "a voter or its serving node runs a release before 0.9.0, or that node lacks READ";
         }
-        return hasKeys(one)
-                ? NodeAudience.whyNot(rollout, one.member(0), RolloutAccess.OFF)
-                : "it lacks " + access.key();
+        if (!NodeAudience.matches(rollout.plan().audience(), one.member(0))) {
+            return NodeAudience.whyNot(rollout, one.member(0), access);
+        }
+        return hasKeys(one) ? "no step has included it yet" : "it lacks " + access.key();
     }
 
     /** All holders. A client has its alias if the caller may not see it, or if another has its name. */

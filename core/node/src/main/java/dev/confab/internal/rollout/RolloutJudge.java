@@ -74,10 +74,14 @@ final class RolloutJudge {
         }
         fleet.onRound(latest, next.with(clientMembers.members()), access);
         if (beginsAgain) {
-            sinceNanos = next.nowNanos();
-            fleet.observeAgain();
+            observeAgain();
         }
         needsOtherHolders = !latest.isForRequests() && (isStepRequested() || hasWrongHolders());
+    }
+
+    private void observeAgain() {
+        sinceNanos = round.nowNanos();
+        fleet.observeAgain();
     }
 
     /** Whether there are too few or too many, or a key has none of its readers among them. */
@@ -121,13 +125,14 @@ final class RolloutJudge {
     }
 
     void onClients(Clients found) {
-        clients = new ClientReaders(keys, needsKeysOfClients() ? found : Clients.NONE);
+        clients = ClientReaders.withoutParticipants(keys, needsKeysOfClients() ? found : Clients.NONE, access);
         long withdrawn = clientMembers.withdrawn();
         clientMembers.onSurvey(rollout, found, access, round.nowNanos());
         List<Member> members = clientMembers.members();
         fleet.onClients(round.with(members), members, clientMembers.discovered());
         if (clientMembers.withdrawn() > withdrawn) {
-            readers = new Readers(rollout, keys);
+            readers = new Readers(rollout, keys); // later rounds find the keys that only those clients read
+            observeAgain();
         }
     }
 
@@ -188,7 +193,7 @@ final class RolloutJudge {
 
     private Optional<String> fault(Reports reports) {
         return fleet.holders().stream()
-                .flatMap(run -> fault(run, reports).map(fault -> "node " + run.id() + ": " + fault).stream())
+                .flatMap(run -> fault(run, reports).map(fault -> Wording.named(run.id()) + ": " + fault).stream())
                 .findFirst()
                 .or(fleet::departureFault);
     }

@@ -58,9 +58,9 @@ final class StepEvidence {
         if (finding.wellNanos() >= neededNanos || lateNanos > observationNanos) {
             return Optional.empty();
         } else if (!reports.hasAnswered(run.id())) {
-            return Optional.of("node " + run.id() + " does not answer");
+            return Optional.of(Wording.named(run.id()) + " does not answer");
         }
-        return Optional.of("node " + run.id() + " has not applied the candidates for long enough"
+        return Optional.of(Wording.named(run.id()) + " has not applied the candidates for long enough"
                 + (finding.pendingReason().isEmpty() ? "" : ": " + finding.pendingReason()));
     }
 
@@ -107,7 +107,7 @@ final class StepEvidence {
                 .filter(left ->
                         !left.mayHaveStartedWithCandidates() && well.stream().noneMatch(left::isOfSameApplicationAs))
                 .map(
-                        left -> "node " + left.id()
+                        left -> Wording.named(left.id())
                                 + " left soon after it took the candidates, and no other node of its application has tried them")
                 .findFirst();
     }
@@ -125,7 +125,7 @@ final class StepEvidence {
                                 .filter(numbers -> !numbers.isEmpty())
                                 .map(numbers -> "not tried, needs a restart: " + keys.describe(numbers)),
                         fleet.departures().suspects().stream()
-                                .map(left -> "node " + left.id() + " left soon after it took the candidates"))
+                                .map(left -> Wording.named(left.id()) + " left soon after it took the candidates"))
                 .flatMap(part -> part)
                 .collect(Collectors.joining("; "));
     }

@@ -1,5 +1,6 @@
 package dev.confab.internal.rollout;
 
+import dev.confab.gossip.wire.PeerId;
 import dev.confab.rollout.Step;
 import java.time.Duration;
 import java.util.Locale;
@@ -22,5 +23,10 @@ final class Wording {
     static String nobodyFor(Step step) {
         return "no node with " + step
                 + " can try it: there is none in the audience, or its readers are cut off or needed as voters; check the label, or advance by hand";
+    }
+
+    /** For instance {@code node orders-1}. The alias of a client says what it is. */
+    static String named(PeerId holder) {
+        return (ClientAlias.isAlias(holder.name()) ? "" : "node ") + holder;
     }
 }

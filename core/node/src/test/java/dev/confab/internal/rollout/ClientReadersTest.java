@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class ClientReadersTest {
 
-    private static final String ADVICE = "run one instance of their application as a node";
+    private static final String ADVICE = "start them with confab.client.rollouts=true";
 
     private final SimulatedRollout fleet =
             new SimulatedRollout(3, 0, Audience.nodes().label("application", "web"), Step.nodes(1));

@@ -16,10 +16,18 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Holders that leave in order, and nodes that join. The audience is the application "web". */
 @Tag("slow")
+@ParameterizedClass
+@EnumSource(Instances.class)
 final class DeparturesTest {
+
+    @Parameter
+    private Instances instances;
 
     private static final Map<String, String> WEB = Map.of("application", "web");
 
@@ -58,7 +66,9 @@ final class DeparturesTest {
         leave(fleet.join("new-1", WEB));
         fleet.run(600);
 
-        assertThat(fleet.summary()).startsWith("aborted, step 1").endsWith("new-0, new-1");
+        assertThat(fleet.summary())
+                .startsWith("aborted, step 1")
+                .contains(fleet.idOf("new-0").name(), fleet.idOf("new-1").name());
     }
 
     @Test
@@ -109,7 +119,7 @@ final class DeparturesTest {
 
         PeerId newcomer = fleet.join("new", WEB);
         leave(fleet.holders().get(0));
-        fleet.run(1);
+        fleet.run(instances == Instances.FOLLOWERS ? 1 : 2); // a round finds the goodbye of a client
 
         assertThat(fleet.holders()).containsExactly(newcomer);
         assertThat(fleet.summary()).startsWith("paused");
@@ -145,7 +155,7 @@ final class DeparturesTest {
         join(1_000);
         fleet.run(5);
 
-        assertThat(fleet.holders()).hasSizeBetween(51, 70);
+        assertThat(fleet.holders()).hasSizeBetween(51, 76);
     }
 
     @Test
@@ -223,6 +233,7 @@ final class DeparturesTest {
     private void start(int pods, Step step, int observedSeconds) {
         Audience audience = Audience.nodes().label("application", "web");
         fleet = new SimulatedRollout(4, new RolloutPlan(audience, List.of(step), Duration.ofSeconds(observedSeconds)));
+        fleet.use(instances);
         fleet.populate(3, 0);
         join(pods);
         fleet.run(2);

@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -29,7 +31,12 @@ import org.junit.jupiter.params.provider.EnumSource;
  * keys. In some fleets its pods are the voters.
  */
 @Tag("seeded")
+@ParameterizedClass
+@EnumSource(Instances.class)
 final class FleetSimulationTest {
+
+    @Parameter
+    private Instances instances;
 
     private static final List<List<Step>> PLANS = List.of(
             List.of(Step.nodes(1), Step.percent(10), Step.percent(50)),
@@ -38,8 +45,8 @@ final class FleetSimulationTest {
 
     private static final int SECONDS_MAX = 2 * 3600;
 
-    /** By seed; two tests share these runs. */
-    private static final Map<Integer, Scenario> failingStartRuns = new HashMap<>();
+    /** By instances and seed; two tests share these runs. */
+    private static final Map<List<Object>, Scenario> failingStartRuns = new HashMap<>();
 
     @Test
     void shouldPromoteAHarmlessValueWithoutAPerson() {
@@ -68,8 +75,8 @@ final class FleetSimulationTest {
     @Test
     @Tag("slow")
     void shouldAbortInTheStepInWhichTwoStartsFail() {
-        List<Scenario> failing = IntStream.rangeClosed(1, 100) // few seeds have two, so one would prove nothing
-                .mapToObj(FleetSimulationTest::runWithFailingStarts)
+        List<Scenario> failing = IntStream.rangeClosed(1, runs(100)) // few seeds have two, so one would prove nothing
+                .mapToObj(this::runWithFailingStarts)
                 .filter(scenario -> scenario.stepOfSecondFailedStart > 0)
                 .toList();
 
@@ -83,7 +90,7 @@ final class FleetSimulationTest {
     /** While grants are enforced, members without READ change nothing: the rollout runs as without them, second by second. */
     @Test
     void shouldRunTheSameWithMembersThatLackRead() {
-        Seeds.upTo(24).mapToInt(Math::toIntExact).forEach(seed -> {
+        Seeds.upTo(runs(24)).mapToInt(Math::toIntExact).forEach(seed -> {
             Effect effect = List.of(Effect.values()).get(seed % Effect.values().length);
             Scenario alone = new Scenario(seed, effect, Rules.GRANTS).enforce().run();
             Scenario disturbed = new Scenario(seed, effect, Rules.GRANTS)
@@ -100,15 +107,21 @@ final class FleetSimulationTest {
         });
     }
 
-    private static Scenario runWithFailingStarts(int seed) {
-        return failingStartRuns.computeIfAbsent(seed, absent -> new Scenario(seed, Effect.FAILED_START).run());
+    private Scenario runWithFailingStarts(int seed) {
+        return failingStartRuns.computeIfAbsent(
+                List.of(instances, seed), absent -> new Scenario(seed, Effect.FAILED_START).run());
     }
 
-    private static IntStream seeds() {
-        return Seeds.upTo(100).mapToInt(Math::toIntExact);
+    private IntStream seeds() {
+        return Seeds.upTo(runs(100)).mapToInt(Math::toIntExact);
     }
 
-    private static final class Scenario {
+    /** A run with clients takes longer, since each voter decodes all their reports. */
+    private int runs(int withFollowers) {
+        return instances == Instances.FOLLOWERS ? withFollowers : withFollowers / 4;
+    }
+
+    private final class Scenario {
 
         private final int seed;
         private final Random random;
@@ -136,6 +149,8 @@ final class FleetSimulationTest {
                     any(List.of(lowestRules, 4, 4)), new RolloutPlan(audience, any(PLANS), observation));
 
             boolean doOrdersVote = random.nextInt(4) == 0;
+            cluster.isClient = name -> instances.isClient(name)
+                    && (name.startsWith("other") || (name.startsWith("orders") && !doOrdersVote));
             boolean isPlainGet = effect != Effect.REJECTION && random.nextInt(3) == 0;
             this.orders = add(
                     new SimulatedPod.Spec(

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.gossip.membership.MemberState;
-import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.state.Client;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
@@ -24,12 +23,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three voters without labels, and three followers in each of eu, us and ap. */
 @Tag("slow")
+@ParameterizedClass
+@EnumSource(Instances.class)
 final class LabelStepsTest {
+
+    @Parameter
+    private Instances instances;
 
     private static final int STEP_SECONDS = SimulatedRollout.OBSERVED_SECONDS + 5;
 
@@ -66,10 +73,11 @@ final class LabelStepsTest {
 
     @Test
     void shouldPauseIfTheReadersOfARegionCannotTryIt() {
+
         SimulatedRollout fleet = start("region=eu,region=us");
-        List.of("us-1", "us-2").forEach(node -> fleet.uses.put(PeerId.of(node), KeyUse.NONE));
+        List.of("us-1", "us-2").forEach(node -> fleet.uses.put(fleet.idOf(node), KeyUse.NONE));
         fleet.run(5);
-        fleet.silent.add(PeerId.of("us-0"));
+        fleet.silent.add(fleet.idOf("us-0"));
 
         fleet.run(600);
 
@@ -81,11 +89,17 @@ final class LabelStepsTest {
         SimulatedRollout fleet = start("region=eu");
         fleet.run(5);
         fleet.silent.addAll(fleet.holders());
-        fleet.stop(PeerId.of("eu-0"), MemberState.DEAD);
+        fleet.run(4);
+        fleet.stop(fleet.idOf("eu-0"), MemberState.DEAD);
+        fleet.run(fleet.secondsToNoticeDeathOf(fleet.idOf("eu-0")));
 
-        fleet.run(1);
-
-        assertThat(fleet.summary()).startsWith("aborted").endsWith("still have the candidates: eu-0, eu-1, eu-2");
+        List<String> names = Stream.of("eu-0", "eu-1", "eu-2")
+                .map(name -> fleet.idOf(name).name())
+                .sorted()
+                .toList();
+        assertThat(fleet.summary())
+                .startsWith("aborted")
+                .endsWith("still have the candidates: " + String.join(", ", names));
     }
 
     @Test
@@ -130,8 +144,10 @@ final class LabelStepsTest {
                 Duration.ofSeconds(SimulatedRollout.OBSERVED_SECONDS));
     }
 
-    private static SimulatedRollout start(String steps) {
+    private SimulatedRollout start(String steps) {
         SimulatedRollout fleet = new SimulatedRollout(Rules.LABEL_STEPS, plan(steps));
+        // One test needs us-0 to stay silent, and a client that does is dead.
+        fleet.isClient = name -> instances.isClient(name) && !name.startsWith("voter-") && !name.equals("us-0");
         fleet.populate(3, 0);
         List.of("eu", "us", "ap").forEach(region -> IntStream.range(0, 3).forEach(i -> join(fleet, region + "-" + i)));
         return fleet;
@@ -142,6 +158,8 @@ final class LabelStepsTest {
     }
 
     private static List<String> regions(SimulatedRollout fleet) {
-        return fleet.holders().stream().map(node -> node.name().substring(0, 2)).toList();
+        return fleet.holders().stream()
+                .map(node -> fleet.nameOf(node).substring(0, 2))
+                .toList();
     }
 }

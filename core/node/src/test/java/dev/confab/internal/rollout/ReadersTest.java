@@ -16,15 +16,24 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Who is chosen, and whose evidence counts. Three voters and 20 followers listen to the whole namespace. */
 @Tag("slow")
+@ParameterizedClass
+@EnumSource(Instances.class)
 final class ReadersTest {
 
-    private final SimulatedRollout fleet = new SimulatedRollout(3, 20, Audience.nodes(), Step.nodes(1), Step.nodes(2));
+    @Parameter
+    private Instances instances;
+
+    private SimulatedRollout fleet;
 
     @BeforeEach
     void listen() {
+        fleet = new SimulatedRollout(instances, 3, 20, Audience.nodes(), Step.nodes(1), Step.nodes(2));
         fleet.usualUse = LISTENS;
     }
 
@@ -56,7 +65,7 @@ final class ReadersTest {
 
         fleet.run(70);
 
-        assertThat(fleet.holders()).hasSize(2).contains(PeerId.of("billing-0"));
+        assertThat(fleet.holders()).hasSize(2).contains(fleet.idOf("billing-0"));
     }
 
     @Test
@@ -129,6 +138,7 @@ final class ReadersTest {
 
     @Test
     void shouldPreferAListenerOfRelease020ToACheck() {
+        fleet.use(Instances.FOLLOWERS);
         PeerId old = pod("orders", 0, LISTENS);
         fleet.ofRelease020.add(old);
         fleet.withCheck.add(pod("billing", 0, KeyUse.NONE));

@@ -12,15 +12,29 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three voters and 37 followers; each step is observed for a minute. */
 @Tag("slow")
+@ParameterizedClass
+@EnumSource(Instances.class)
 final class RolloutJudgeTest {
 
-    private SimulatedRollout fleet =
-            new SimulatedRollout(3, 37, Audience.nodes(), Step.nodes(1), Step.percent(10), Step.percent(50));
+    @Parameter
+    private Instances instances;
+
+    private SimulatedRollout fleet;
+
+    @BeforeEach
+    void start() {
+        fleet = new SimulatedRollout(
+                instances, 3, 37, Audience.nodes(), Step.nodes(1), Step.percent(10), Step.percent(50));
+    }
 
     @Test
     void shouldObserveEachStepAgainUnderANewLeader() {
@@ -50,11 +64,13 @@ final class RolloutJudgeTest {
         fleet.run(1);
 
         assertThat(fleet.summary())
-                .isEqualTo("aborted, step 1 of 3 (1 node); node " + canary + ": it died after it took the candidates");
+                .isEqualTo("aborted, step 1 of 3 (1 node); " + Wording.named(canary)
+                        + ": it died after it took the candidates");
     }
 
     @Test
     void shouldIgnoreNodesThatWereDeadBeforeAndThoseOfOlderReleases() {
+        fleet.use(Instances.FOLLOWERS);
         for (int i = 0; i < 50; i++) {
             fleet.stop(fleet.join("dead-" + i, Map.of()), MemberState.DEAD);
             fleet.outdated.add(fleet.join("old-" + i, Map.of()));
@@ -75,7 +91,9 @@ final class RolloutJudgeTest {
         fleet.findings = (node, well) -> new NodeReport.Finding(well.keys(), 0, 0, "check db failed", "");
         fleet.run(1);
 
-        assertThat(fleet.summary()).startsWith("aborted").endsWith("check db failed");
+        assertThat(fleet.summary())
+                .startsWith("aborted")
+                .endsWith(ClientAlias.isAlias(canary().name()) ? Participant.FAULT : "check db failed");
     }
 
     @Test
@@ -93,6 +111,7 @@ final class RolloutJudgeTest {
     @Test
     void shouldWaitForASilentNodeAndThenPause() {
         fleet.silent.add(canary());
+        fleet.serving.silent.add(0); // otherwise a silent client is a dead one
 
         fleet.run(149);
         assertThat(fleet.summary()).startsWith("running, step 1");
@@ -111,7 +130,7 @@ final class RolloutJudgeTest {
 
     @Test
     void shouldPauseIfNobodyCanTakeIt() {
-        fleet = new SimulatedRollout(1, 0, Audience.nodes(), Step.percent(100));
+        fleet = new SimulatedRollout(instances, 1, 0, Audience.nodes(), Step.percent(100));
         fleet.join("cli", Map.of("program", "confab-cli"));
 
         fleet.run(31);
@@ -121,7 +140,7 @@ final class RolloutJudgeTest {
 
     @Test
     void shouldNeedARequestAtEachStep() {
-        fleet = new SimulatedRollout(3, 0, Audience.requests(), Step.percent(1), Step.percent(50));
+        fleet = new SimulatedRollout(instances, 3, 0, Audience.requests(), Step.percent(1), Step.percent(50));
         fleet.findings = (node, well) -> new NodeReport.Finding(well.keys(), well.wellNanos(), 1, "", "");
 
         fleet.run(600);
@@ -131,8 +150,8 @@ final class RolloutJudgeTest {
 
     @Test
     void shouldNotChooseAVoterInPlaceOfAFollowerThatAnswersLate() {
-        fleet = new SimulatedRollout(3, 1, Audience.nodes(), Step.nodes(1));
-        PeerId follower = PeerId.of("follower-0");
+        fleet = new SimulatedRollout(instances, 3, 1, Audience.nodes(), Step.nodes(1));
+        PeerId follower = fleet.idOf("follower-0");
         fleet.silent.add(follower);
         fleet.run(1);
 
@@ -143,7 +162,7 @@ final class RolloutJudgeTest {
 
     @Test
     void shouldTakeTheCandidatesFromAVoterWhileTheQuorumDependsOnIt() {
-        fleet = new SimulatedRollout(3, 0, Audience.nodes(), Step.nodes(1));
+        fleet = new SimulatedRollout(instances, 3, 0, Audience.nodes(), Step.nodes(1));
         PeerId other = fleet.voters.get(canary().equals(fleet.voters.get(0)) ? 2 : 0);
 
         fleet.stop(other, MemberState.LEFT);
@@ -172,6 +191,7 @@ final class RolloutJudgeTest {
 
     @Test
     void shouldTakeTheCandidatesFromTheOnlyNodeThatCouldReplaceAVoter() {
+        fleet = new SimulatedRollout(3, 37, Audience.nodes(), Step.nodes(1)); // no client can vote
         fleet.withDisk.addAll(fleet.nodes.keySet());
         PeerId canary = canary();
         fleet.stop(fleet.voters.get(0), MemberState.LEFT);
@@ -186,9 +206,9 @@ final class RolloutJudgeTest {
 
     @Test
     void shouldIgnoreOrderlyRestartsAndFaultsOfNonReadersForRequests() {
-        fleet = new SimulatedRollout(3, 2, Audience.requests(), Step.percent(100));
-        PeerId reader = PeerId.of("follower-0");
-        PeerId other = PeerId.of("follower-1");
+        fleet = new SimulatedRollout(instances, 3, 2, Audience.requests(), Step.percent(100));
+        PeerId reader = fleet.idOf("follower-0");
+        PeerId other = fleet.idOf("follower-1");
         fleet.control(RolloutAction.PAUSE);
         fleet.findings = (node, well) ->
                 node.equals(other) ? new NodeReport.Finding(KeyUse.NONE, 0, 0, "check db failed", "") : well;
@@ -206,8 +226,8 @@ final class RolloutJudgeTest {
 
     @Test
     void shouldNotAbortUnderANewLeaderForADeathThatTheLastOneDidNotCount() {
-        fleet = new SimulatedRollout(3, 1, Audience.requests(), Step.percent(100));
-        PeerId other = PeerId.of("follower-0");
+        fleet = new SimulatedRollout(instances, 3, 1, Audience.requests(), Step.percent(100));
+        PeerId other = fleet.idOf("follower-0");
         fleet.control(RolloutAction.PAUSE);
         fleet.findings = (node, well) -> node.equals(other) ? NodeReport.Finding.without(KeyUse.NONE) : well;
         fleet.run(2);

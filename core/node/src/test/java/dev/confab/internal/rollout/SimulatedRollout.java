@@ -67,20 +67,28 @@ final class SimulatedRollout {
     BiFunction<PeerId, NodeReport.Finding, NodeReport.Finding> findings = (node, well) -> well;
     KeyUse usualUse = READS_BOTH;
     Clients clients = Clients.NONE;
+    final SimulatedServing serving = new SimulatedServing();
+    Predicate<String> isClient = name -> false;
     boolean hasLeader = true;
     int term = 1;
     long now = -100 * SECOND;
 
     private final Map<PeerId, RolloutJudge> judges = new HashMap<>();
     private final Map<PeerId, Long> takenNanos = new HashMap<>();
+    private final Map<PeerId, String> clientNames = new TreeMap<>();
     private final Set<PeerId> left = new HashSet<>();
     private final Command.StartRollout start;
     private RolloutRecord rollout;
     private @Nullable State sealed;
 
     SimulatedRollout(int voterCount, int followers, Audience audience, Step... steps) {
+        this(Instances.FOLLOWERS, voterCount, followers, audience, steps);
+    }
+
+    SimulatedRollout(Instances instances, int voterCount, int others, Audience audience, Step... steps) {
         this(Rules.NEWEST.version(), new RolloutPlan(audience, List.of(steps), Duration.ofSeconds(OBSERVED_SECONDS)));
-        populate(voterCount, followers);
+        use(instances);
+        populate(voterCount, others);
     }
 
     /** Without nodes. */
@@ -97,6 +105,26 @@ final class SimulatedRollout {
         return new KeyUse(read, read, new BitSet());
     }
 
+    void use(Instances instances) {
+        isClient = name -> !name.startsWith("voter-") && instances.isClient(name);
+    }
+
+    /** The name in the rollout's record. */
+    PeerId idOf(String name) {
+        return !ClientAlias.isAlias(name) && isClient.test(name)
+                ? ClientAlias.of(SimulatedServing.PRINCIPAL, name)
+                : PeerId.of(name);
+    }
+
+    String nameOf(PeerId id) {
+        return clientNames.getOrDefault(id, id.name());
+    }
+
+    /** How many seconds it takes until the death of that one is known, after {@link #stop}. */
+    int secondsToNoticeDeathOf(PeerId id) {
+        return clientNames.containsKey(id) ? 20 : 1;
+    }
+
     void populate(int voterCount, int followers) {
         IntStream.range(0, voterCount).forEach(i -> voters.add(join("voter-" + i, Map.of())));
         IntStream.range(0, followers).forEach(i -> join("follower-" + i, Map.of()));
@@ -104,12 +132,16 @@ final class SimulatedRollout {
 
     /** Starts a node, or restarts the one of that name. */
     PeerId join(String name, Map<String, String> labels) {
-        PeerId id = PeerId.of(name);
+        PeerId id = idOf(name);
+        if (ClientAlias.isAlias(id.name())) {
+            clientNames.putIfAbsent(id, name);
+        }
         long incarnation = starts.merge(id, 1L, Long::sum);
         nodes.put(id, new Member(id, new Address(name, 1), incarnation, MemberState.ALIVE, NodeMetadata.of(labels)));
         silent.remove(id);
         takenNanos.remove(id);
         judges.remove(id);
+        reportStartOrEnd(id);
         return id;
     }
 
@@ -118,7 +150,43 @@ final class SimulatedRollout {
         nodes.put(node, nodes.get(node).as(state));
         if (state == MemberState.LEFT) {
             left.add(node);
+            reportStartOrEnd(node);
         }
+    }
+
+    /** A client that starts during the rollout reports on it before it takes candidates. */
+    private void reportStartOrEnd(PeerId id) {
+        if (clientNames.containsKey(id)) {
+            NodeReport bare = new NodeReport(
+                    starts.get(id),
+                    false,
+                    NodeReport.Role.FOLLOWER,
+                    false,
+                    List.of(),
+                    judges.isEmpty() ? Map.of() : Map.of("r2", NodeReport.Finding.without(KeyUse.NONE)));
+            serving.report(nameOf(id), nodes.get(id), bare, now);
+        }
+    }
+
+    private Clients surveyClients() {
+        clientNames.forEach((id, name) -> {
+            if (!silent.contains(id)) {
+                serving.report(name, nodes.get(id), report(id, "r2"), now);
+            }
+        });
+        return serving.survey(clients, now);
+    }
+
+    /** What gossip knows. */
+    private Map<PeerId, Member> members() {
+        Map<PeerId, Member> members = new TreeMap<>(nodes);
+        members.keySet().removeAll(clientNames.keySet());
+        return members;
+    }
+
+    void restartJudges() {
+        judges.clear();
+        term++;
     }
 
     PeerId leader() {
@@ -188,10 +256,10 @@ final class SimulatedRollout {
     /** What a preview would say before the first round. */
     List<String> forecast() {
         RolloutKeys previewed = RolloutKeys.ofPreview(client.machine.state(), start);
-        Map<PeerId, NodeReport> reports = nodes.keySet().stream()
+        Map<PeerId, NodeReport> reports = members().keySet().stream()
                 .collect(Collectors.toMap(node -> node, node -> report(node, NodeReport.PREVIEW)));
-        return new Forecaster(start, previewed, access(), clients, VoterReleases.Verdict.ALL_JUDGE_CLIENTS)
-                .forecast(List.copyOf(nodes.values()), withCertificates(reports), risk())
+        return new Forecaster(start, previewed, access(), surveyClients(), VoterReleases.Verdict.ALL_JUDGE_CLIENTS)
+                .forecast(List.copyOf(members().values()), withCertificates(reports), risk())
                 .lines();
     }
 
@@ -199,18 +267,20 @@ final class SimulatedRollout {
         List<PeerId> holders = holders();
         takenNanos.keySet().retainAll(holders);
         holders.forEach(node -> takenNanos.putIfAbsent(node, now));
-        voters.forEach(this::beginRound);
+        left.removeAll(clientNames.keySet());
+        Clients found = surveyClients();
+        voters.forEach(voter -> beginRound(voter, found));
         left.clear();
         if (hasLeader) {
             RolloutJudge judge = judges.get(leader());
             VoterRisk risk = risk();
-            judge.onClients(clients);
+
             judge.decide(ask(node -> judge.needsReportOf(node, risk)), risk).ifPresent(this::send);
         }
     }
 
     private Reports ask(Predicate<Member> isAsked) {
-        return withCertificates(nodes.values().stream()
+        return withCertificates(members().values().stream()
                 .filter(isAsked)
                 .map(Member::id)
                 .filter(node -> !silent.contains(node) && !outdated.contains(node))
@@ -223,12 +293,13 @@ final class SimulatedRollout {
         return new Reports(reports, proven, outdated);
     }
 
-    private void beginRound(PeerId voter) {
+    private void beginRound(PeerId voter, Clients found) {
         State state = client.machine.state();
         long ledTerm = hasLeader && voter.equals(leader()) ? term : 0;
         RolloutJudge judge = judges.computeIfAbsent(voter, absent -> new RolloutJudge(rollout, keys));
         RolloutAccess access = access();
-        judge.beginRound(rollout, new Round(ledTerm, state.settings().version(), nodes, left, now), access);
+        judge.beginRound(rollout, new Round(ledTerm, state.settings().version(), members(), left, now), access);
+        judge.onClients(found);
         if (ledTerm == 0 && (access.isEnforced() || access.needsKey())) {
             judge.identify(ask(judge::isUnidentified));
         }

@@ -1,0 +1,165 @@
+package dev.confab.internal.rollout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.access.AccessMode;
+import dev.confab.fixtures.SeededTest;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.state.rollout.RolloutAction;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What only clients meet: serving nodes that fail, or withhold candidates. Six clients, one of which is the holder. */
+@Tag("slow")
+final class ClientMembersTest {
+
+    private final SimulatedRollout fleet =
+            new SimulatedRollout(Instances.CLIENTS, 1, 6, Audience.nodes(), Step.nodes(1), Step.percent(50));
+    private final SimulatedServing serving = fleet.serving;
+    private PeerId holder;
+
+    @BeforeEach
+    void takeFirstStep() {
+        fleet.uses.put(fleet.leader(), KeyUse.NONE);
+        fleet.run(2);
+        holder = fleet.holders().get(0);
+    }
+
+    @SeededTest(20)
+    void shouldNeverAbortWhileServingNodesAndLeadersRestart(long seed) {
+        Random random = new Random(seed * 0x9e3779b97f4a7c15L);
+        serving.hasBalancer = random.nextBoolean();
+        for (int i = 0; i < 6; i++) {
+            int node = random.nextInt(SimulatedServing.NODES);
+            serving.silent.add(node);
+            fleet.run(random.nextInt(8));
+            serving.silent.clear();
+            serving.gone.add(node);
+            fleet.term += random.nextInt(2);
+            fleet.run(random.nextInt(40));
+            serving.gone.clear();
+            fleet.run(2 + random.nextInt(10));
+        }
+        fleet.run(300);
+
+        assertThat(fleet.summary()).startsWith("promoted");
+    }
+
+    @Test
+    void shouldFindAHolderDeadAfterTwentySecondsInWhichAllServingNodesAnswered() {
+        fleet.silent.add(holder);
+        serving.silent.add((servingNode() + 1) % SimulatedServing.NODES);
+        fleet.run(100);
+        serving.silent.clear();
+
+        fleet.run(19);
+        assertThat(fleet.summary()).startsWith("running, step 1");
+        fleet.run(1);
+        assertThat(fleet.summary()).startsWith("aborted").contains(holder + ": it died");
+    }
+
+    @Test
+    void shouldPauseForAHolderThatIsLostWithItsServingNodeUntilItIsResumed() {
+        serving.hasBalancer = false;
+        serving.gone.add(servingNode());
+
+        fleet.run(600);
+        assertThat(fleet.summary()).startsWith("paused, step 1").contains(holder + " does not answer");
+
+        fleet.control(RolloutAction.RESUME);
+        fleet.run(600);
+        assertThat(fleet.summary()).startsWith("promoted");
+    }
+
+    @Test
+    void shouldPassNoStepOnAnOldReport() {
+        fleet.run(30);
+        fleet.term++;
+        fleet.run(55);
+        fleet.silent.add(holder);
+
+        fleet.run(30);
+
+        assertThat(fleet.summary()).startsWith("aborted, step 1");
+    }
+
+    @Test
+    void shouldNotReplaceAHolderOfWhichARestartedLeaderHasNoReportYet() {
+        serving.hasBalancer = false;
+        serving.gone.add(servingNode());
+        fleet.restartJudges();
+
+        fleet.run(15);
+
+        assertThat(fleet.holders()).containsExactly(holder);
+    }
+
+    @Test
+    void shouldKeepOneHolderBehindABalancerWithAnOlderNode() {
+        for (int i = 0; i < 10; i++) {
+            serving.offersRollouts = i % 2 == 1;
+            fleet.run(4);
+            assertThat(fleet.holders()).containsExactly(holder);
+        }
+    }
+
+    @Test
+    void shouldGoOnWithNodesIfClientsGetNoCandidatesAnyMore() {
+        fleet.use(Instances.FOLLOWERS);
+        PeerId node = fleet.join("node", Map.of());
+        serving.offersRollouts = false;
+
+        fleet.run(25);
+
+        assertThat(fleet.holders()).containsExactly(node);
+    }
+
+    @Test
+    void shouldSayWhyItPausesIfOnlyClientsThatGetNoCandidatesReadTheKeys() {
+        fleet.run(50);
+        serving.offersRollouts = false;
+
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("paused, step 1").contains("only clients read", "0.9.0");
+    }
+
+    @Test
+    void shouldNotBelieveAServingNodeWithoutRead() {
+        fleet.grant("orders");
+        fleet.setMode(AccessMode.ENFORCING);
+        serving.certificate = "stranger";
+        fleet.findings = (node, well) -> new NodeReport.Finding(well.keys(), 0, 0, "made up", "");
+
+        fleet.run(600);
+
+        assertThat(fleet.summary()).startsWith("paused, step 1");
+    }
+
+    @Test
+    void shouldStoreNoTextOfAClient() {
+        fleet.findings = (node, well) -> new NodeReport.Finding(well.keys(), -1, 0, "", "zebrafinch");
+
+        fleet.run(600);
+
+        assertThat(fleet.rollout().toString())
+                .contains("has not applied")
+                .doesNotContain("zebrafinch", "follower", "orders");
+    }
+
+    @Test
+    void shouldGiveTheSameNameOfAnotherPrincipalAnotherAlias() {
+        assertThat(ClientAlias.of("token:orders", "web-1"))
+                .hasToString("client-af5181d3d8890642acf0")
+                .isNotEqualTo(ClientAlias.of("token:billing", "web-1"));
+    }
+
+    private int servingNode() {
+        return SimulatedServing.usualNodeOf(fleet.nameOf(holder));
+    }
+}
