@@ -2,7 +2,7 @@ package dev.confab.internal.rollout;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.Member;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,7 +17,7 @@ import java.util.Set;
 record Round(long ledTerm, int rules, Map<PeerId, Member> nodes, Set<PeerId> left, long nowNanos) {
 
     Round with(List<Member> clients) {
-        Map<PeerId, Member> all = new HashMap<>(nodes);
+        Map<PeerId, Member> all = new LinkedHashMap<>(nodes);
         clients.forEach(client -> all.put(client.id(), client));
         return new Round(ledTerm, rules, all, left, nowNanos);
     }
