@@ -14,6 +14,10 @@ import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.RolloutStatus;
 import dev.confab.rollout.Step;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +40,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 final class ClientBeanRolloutTest {
 
     private static final String OWN = "prod/orders";
+    private static final String TOKEN = "t".repeat(32);
     private static final Duration BRIEF = Duration.ofMillis(1);
     private static final Duration LONG = Duration.ofMinutes(5);
 
@@ -64,8 +69,7 @@ final class ClientBeanRolloutTest {
 
     ClientBeanRolloutTest(@TempDir Path home) throws IOException {
         this.home = home;
-        HttpApi api = HttpApi.on(address)
-                .layersToken("orders", Files.writeString(home.resolve("token"), "t".repeat(32)), OWN);
+        HttpApi api = HttpApi.on(address).layersToken("orders", Files.writeString(home.resolve("token"), TOKEN), OWN);
         this.leader = Confab.start(ConfabOptions.builder().httpApi(api).build()).awaitReady(PATIENCE);
         leader.map(OWN).put("size", "1").join();
     }
@@ -78,7 +82,7 @@ final class ClientBeanRolloutTest {
     @Test
     void shouldAbortWhatABeanRejectsAndPromoteWhatItTakes() {
         try (ConfigurableApplicationContext context = start("a")) {
-            assertThat(end(rollOut("many", BRIEF)).phase()).isEqualTo(RolloutPhase.ABORTED);
+            assertThat(evidenceOfAbort(rollOut("many", BRIEF))).contains("does not take size");
             assertThat(end(rollOut("2", BRIEF)).phase()).isEqualTo(RolloutPhase.PROMOTED);
 
             assertThat(context.getBean(Pool.class).size()).isEqualTo(2);
@@ -92,7 +96,7 @@ final class ClientBeanRolloutTest {
                 ConfigurableApplicationContext b = start("b")) {
             List<Pool> pools = List.of(checked(a), checked(b));
 
-            assertThat(end(rollOut("0", LONG)).phase()).isEqualTo(RolloutPhase.ABORTED);
+            assertThat(evidenceOfAbort(rollOut("0", LONG))).contains("check", "pool");
 
             await().atMost(PATIENCE).until(() -> pools.stream().allMatch(pool -> pool.size() == 1));
             assertThat(pools).filteredOn(pool -> pool.sizes.contains(0)).hasSize(1);
@@ -109,7 +113,7 @@ final class ClientBeanRolloutTest {
         assertThatThrownBy(() -> application.run(arguments("a")).close())
                 .hasRootCauseInstanceOf(NumberFormatException.class);
 
-        assertThat(end(id).phase()).isEqualTo(RolloutPhase.ABORTED);
+        assertThat(evidenceOfAbort(id)).contains("its start failed on size");
     }
 
     @Test
@@ -159,6 +163,19 @@ final class ClientBeanRolloutTest {
                 .observe(observation)
                 .start()
                 .join();
+    }
+
+    /** The note has no text of a client. */
+    private String evidenceOfAbort(String id) {
+        assertThat(end(id).phase()).isEqualTo(RolloutPhase.ABORTED);
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create("http://" + address + "/v1/rollouts/" + id + "/evidence"))
+                .header("Authorization", "Bearer " + TOKEN)
+                .build();
+        return HttpClient.newHttpClient()
+                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .join()
+                .body();
     }
 
     private RolloutStatus end(String id) {
