@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
@@ -98,9 +99,9 @@ final class FlagWritesRandomTest {
     @ParameterizedTest
     @EnumSource
     void shouldWarnExactlyIfAnApplicationCanNoLongerUseTheFlag(Way way) throws IOException {
-        Random random = new Random(way.ordinal());
+        Random random = new Random(way.name().hashCode());
         for (int round = 0; round < 20; round++) {
-            String parent = "env" + way.ordinal() + "-" + round;
+            String parent = way.name().toLowerCase(Locale.ROOT) + "-" + round;
             List<String> layers = List.of(parent, parent + "/web");
             int ofFlag = random.nextInt(2);
             int ofList = random.nextInt(ofFlag + 1);
