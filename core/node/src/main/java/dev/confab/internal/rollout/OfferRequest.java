@@ -28,7 +28,7 @@ public record OfferRequest(String tag, PeerId name, NodeMetadata metadata) {
         return words.toString();
     }
 
-    /** @throws IllegalArgumentException if it is malformed */
+    /** Reads a {@link #header}; throws an {@link IllegalArgumentException} if it is malformed. */
     public static OfferRequest parse(String header) {
         List<String> words = List.of(header.split(" ", -1));
         if (words.size() < 2 || !words.stream().skip(2).allMatch(word -> word.contains("="))) {

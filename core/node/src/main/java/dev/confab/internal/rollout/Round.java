@@ -17,6 +17,9 @@ import java.util.Set;
 record Round(long ledTerm, int rules, Map<PeerId, Member> nodes, Set<PeerId> left, long nowNanos) {
 
     Round with(List<Member> clients) {
+        if (clients.isEmpty()) {
+            return this;
+        }
         Map<PeerId, Member> all = new LinkedHashMap<>(nodes);
         clients.forEach(client -> all.put(client.id(), client));
         return new Round(ledTerm, rules, all, left, nowNanos);

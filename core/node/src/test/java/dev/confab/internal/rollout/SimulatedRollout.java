@@ -179,6 +179,9 @@ final class SimulatedRollout {
 
     /** What gossip knows. */
     private Map<PeerId, Member> members() {
+        if (clientNames.isEmpty()) {
+            return nodes;
+        }
         Map<PeerId, Member> members = new TreeMap<>(nodes);
         members.keySet().removeAll(clientNames.keySet());
         return members;
