@@ -71,6 +71,6 @@ public interface RolloutMessages {
             List<String> silent,
             Optional<List<RolloutClient>> clients) {}
 
-    /** @param alias its name in the rollout's note */
+    /** A client of a rollout. The alias is its name in the note. */
     record RolloutClient(String alias, String name, String principal, boolean holder, String reason) {}
 }
