@@ -39,7 +39,6 @@ import picocli.CommandLine.Parameters;
 public final class AgentCommand extends ProgramCommand {
     private static final String FILE = AgentSettings.FILES + ".";
     private static final String UNSEAL = "unseal.prefix";
-    private static final String ROLLOUTS = "client.rollouts";
 
     @Parameters(arity = "0..1", paramLabel = "NAMESPACE", description = "It is read over its lower layers.")
     private @Nullable String namespace;
@@ -79,7 +78,7 @@ public final class AgentCommand extends ProgramCommand {
                     AgentSettings.CHECK_DIRECTORY,
                     "DIRECTORY",
                     "Where checks get their files; a temporary one by default.")
-            .bool(ROLLOUTS, "With --url: try the values of rollouts, as a node does.")
+            .bool("client.rollouts", "With --url: try the values of rollouts, as a node does.")
             .text("node", "NAME", "Its name; by default made of file and host.")
             .text("data-directory", "DIRECTORY", "For a start without the cluster.")
             .text("status-page", "HOST:PORT", "Serve the status page and the probes.");
@@ -117,9 +116,7 @@ public final class AgentCommand extends ProgramCommand {
                 : List.of();
         Map<String, Object> rest = Json.object(
                 "namespace", namespace, "unseal.keys", keyFiles.isEmpty() ? null : String.join(",", keyFiles));
-        ConnectionSettings all =
-                program().settings().with(file.said()).with(node.said()).with(rest);
-        return isOnce ? all.with(Map.of(ROLLOUTS, false)) : all; // it could not withdraw a candidate from its files
+        return program().settings().with(file.said()).with(node.said()).with(rest);
     }
 
     /** Without {@code --once}, waits for the cluster indefinitely and logs why. */
