@@ -850,9 +850,23 @@ paths:
       summary: The feature flags of the layers with their rules, warnings and mistakes, up to 50 at a time.
       parameters: [{$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/namespaceName'},
                    {name: name, in: query, schema: {type: string}, description: 'Only this flag, in any spelling.'},
+                   {name: rejections, in: query, schema: {type: boolean}, description: Ask all nodes and clients for rejectedBy.},
                    {name: after, in: query, schema: {type: string}}]
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Flags'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/flag-switches/{namespace}:
+    parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: planFlagSwitch
+      summary: What switching a boolean flag off or on would write, and what keeps it on; 409 if it cannot be switched.
+      parameters: [{$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/namespaceName'},
+                   {name: name, in: query, required: true, schema: {type: string}, description: In any spelling.},
+                   {name: to, in: query, required: true, schema: {type: string, enum: ['off', 'on']}}]
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/FlagSwitch'}}},
           headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/flag-trials/{namespace}:
@@ -1502,7 +1516,21 @@ components:
       layer: {type: string},
       changed: {$ref: '#/components/schemas/Authorship', description: A draft has none.},
       temporary: {type: boolean},
+      switched: {type: string, enum: ['ON', 'OFF'], description: For boolean rules. OFF if the first gives everybody false.},
+      description: {$ref: '#/components/schemas/Description'},
+      rejectedBy: {$ref: '#/components/schemas/Texts', description: The nodes and clients that report a rejection of these rules.},
       check: {$ref: '#/components/schemas/FlagCheck'}}}
+    FlagSwitch: {type: object, additionalProperties: false, required: [position, write, obstacles, warnings], properties: {
+      position: {$ref: '#/components/schemas/Position'},
+      write: {type: object, additionalProperties: false, required: [key, version, text, removes], properties: {
+        key: {type: string},
+        version: {type: integer, format: int64, description: For the condition of the transaction.},
+        text: {type: string},
+        stored: {type: boolean, description: The text is the key's permanent value already.},
+        removes: {$ref: '#/components/schemas/Texts', description: Other spellings of the key.},
+        remark: {type: string}}},
+      obstacles: {$ref: '#/components/schemas/Texts', description: What keeps the flag on in spite of the write.},
+      warnings: {$ref: '#/components/schemas/Texts'}}}
     FlagCheck: {type: object, additionalProperties: false, required: [state, lines, warnings, missingLists], properties: {
       state: {type: string, enum: [VALID, INVALID, OTHER, UNRESOLVED, HIDDEN, SEALED],
         description: 'OTHER is a text that is not meant as rules. UNRESOLVED rules have a list that is sealed, masked or too large.'},

@@ -108,6 +108,7 @@ final class AccessCommandsTest {
         Stream.of("observe", "enforce", "off").forEach(mode -> writing.put("access " + mode, "--json"));
         writing.putAll(Map.of("access grant", "user:nobody all WRITE", "access revoke", "group:ops --everything"));
         TestSealKey.generate().writePublic(home.resolve("a.pub"));
+        voter.map("all").put("flags.pay", "false; true").join();
         voter.map("all/sealed").put("a", "1").join();
         voter.sealing("all/sealed").to(TestSealKey.generate().publicKey()).join();
         writing.putAll(Map.of("sealing set", "all/sealed ~/a.pub --yes", "sealing reseal", "all/sealed --yes"));
@@ -116,6 +117,7 @@ final class AccessCommandsTest {
         run(admin(), "plan ~/config --out ~/plan.json");
         writing.put("apply", "~/plan.json");
         writing.put("flag set", "all new-login true");
+        writing.putAll(Map.of("flag off", "all pay", "flag on", "all pay"));
         writing.putAll(Map.of("tenant add", "all/acme --admin user:a --yes", "limits set", "namespaces 20000"));
         writing.putAll(Map.of("quota set", "all/acme", "quota remove", "all/acme"));
         writing.putAll(

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Lists an application's feature flags, or says what a subject gets, and why.",
-        subcommands = FlagSetCommand.class,
+        subcommands = {FlagSetCommand.class, FlagOffCommand.class, FlagOnCommand.class},
         footer = {"  confab flag prod/web", "  confab flag prod/web new-login --id u-17 --label tier=beta"})
 public final class FlagCommand extends ClusterCommand {
 

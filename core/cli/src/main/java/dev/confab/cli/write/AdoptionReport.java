@@ -105,7 +105,7 @@ public record AdoptionReport(AdoptionView adoption, Collection<String> namespace
                 .toList();
     }
 
-    private List<HiddenView> hiddenKeys() {
+    List<HiddenView> hiddenKeys() {
         return written(adoption.hiddenKeys());
     }
 

@@ -8,9 +8,12 @@ import dev.confab.cli.Report;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.rollout.StepReport;
 import dev.confab.internal.api.Problem;
+import dev.confab.internal.api.message.HiddenView;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Stack;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +90,20 @@ public final class WaitOption {
                         written.report(),
                         rest -> AdoptionReport.await(cluster, written, isWritten, time)
                                 .after(rest, failsOnVanished));
+    }
+
+    /** Waits for the write of one key even without {@code --wait}. The verdict gets the report, and what hides that key. */
+    public Report always(
+            ClusterClient cluster,
+            Written written,
+            Report write,
+            String key,
+            BiFunction<Report, List<HiddenView>, Report> verdict) {
+        Duration time = atMost == null ? new BoundedTime().convert(DEFAULT) : atMost;
+        return after(cluster.program(), write, rest -> {
+            AdoptionReport adoption = AdoptionReport.await(cluster, written, key::equals, time);
+            return verdict.apply(adoption.after(rest, failsOnVanished), adoption.hiddenKeys());
+        });
     }
 
     /** Reports a write that asked for that step of a rollout; with {@code --wait}, also what its nodes made of the candidates. */

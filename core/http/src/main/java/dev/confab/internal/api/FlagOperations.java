@@ -1,5 +1,6 @@
 package dev.confab.internal.api;
 
+import dev.confab.internal.api.message.FlagMessages.FlagCheck;
 import dev.confab.internal.api.message.FlagMessages.FlagPage;
 import dev.confab.internal.api.message.FlagMessages.FlagView;
 import dev.confab.internal.api.message.FlagMessages.TrialBody;
@@ -24,6 +25,8 @@ final class FlagOperations {
     private final Call call;
     private final LayeredValues values;
     private final FlagChecker checker;
+    private final LayerDescriptions descriptions;
+    private final Optional<FlagRejections> rejections;
 
     private FlagOperations(Call call, Optional<TrialSubject> subject) {
         List<String> layers = LayerReads.layers(call).namespaces().stream()
@@ -34,6 +37,8 @@ final class FlagOperations {
         this.call = call;
         this.values = LayeredValues.of(new Layers(List.of(), layers), Keyring.EMPTY, call.state());
         this.checker = new FlagChecker(call, values, subject);
+        this.descriptions = new LayerDescriptions(layers, call.state()::schemaOf);
+        this.rejections = call.query().is("rejections") ? Optional.of(new FlagRejections(call)) : Optional.empty();
     }
 
     static Record list(Call call) {
@@ -49,8 +54,15 @@ final class FlagOperations {
     private FlagPage drafted(String rules) {
         String name = call.query().require("name");
         String own = call.readableNamespace();
-        FlagView draft =
-                new FlagView(name, own, Optional.empty(), false, checker.draft(own, FlagText.key(name), rules));
+        FlagView draft = new FlagView(
+                name,
+                own,
+                Optional.empty(),
+                false,
+                checker.draft(own, FlagText.key(name), rules),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         return page(List.of(draft), Optional.empty());
     }
 
@@ -82,12 +94,16 @@ final class FlagOperations {
     private FlagView view(String key) {
         String layer = values.layerNameOf(key);
         VersionedValue stored = call.state().namespace(layer).get(key).orElseThrow();
+        FlagCheck check = checker.stored(key, stored.value());
         return new FlagView(
                 FlagText.nameOf(key),
                 layer,
                 Optional.of(call.authorship(stored.revision())),
                 call.state().namespace(SystemNamespaces.expiry(layer)).value(key) != null,
-                checker.stored(key, stored.value()));
+                check,
+                FlagSwitch.stateOf(check),
+                descriptions.of(key),
+                rejections.map(all -> all.of(key, stored.revision())));
     }
 
     private FlagPage page(List<FlagView> flags, Optional<String> next) {

@@ -113,7 +113,9 @@ final class ServedCluster implements AutoCloseable {
                 GET namespaces?contents=true&in=NS&after=a
                 GET namespaces/NS
                 GET entries/NS?masked=true&reveal=a
-                GET flags/NS
+                PATCH namespaces/NS {'values':{'flags.a':'true'}}
+                GET flags/NS?rejections=true
+                GET flag-switches/NS?name=a&to=off
                 POST flag-trials/NS?name=a {'id':'u','labels':{'b':['c']},'rules':'true if b = c; false'}
                 GET usage/NS?filter=a
                 GET layer-lists/NS

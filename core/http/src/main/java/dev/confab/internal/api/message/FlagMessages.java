@@ -1,6 +1,7 @@
 package dev.confab.internal.api.message;
 
 import dev.confab.internal.api.message.BrowseMessages.Authorship;
+import dev.confab.internal.api.message.BrowseMessages.DescriptionView;
 import dev.confab.internal.json.Json;
 import dev.confab.settings.FlagReason;
 import java.util.List;
@@ -19,7 +20,34 @@ public interface FlagMessages {
             String layer,
             Optional<Authorship> changed,
             @Json.Flag boolean temporary,
-            FlagCheck check) {}
+            FlagCheck check,
+            Optional<SwitchState> switched,
+            Optional<DescriptionView> description,
+            Optional<List<String>> rejectedBy) {}
+
+    /** Boolean rules are off if the first gives everybody false. */
+    enum SwitchState {
+        ON,
+        OFF
+    }
+
+    /** Its {@code obstacles} keep the flag on for some applications, in spite of the write. */
+    record SwitchPlan(String position, SwitchWrite write, List<String> obstacles, List<String> warnings) {}
+
+    /**
+     * What switching a flag writes.
+     *
+     * @param version that the key must still have
+     * @param stored whether the text is the key's permanent value already
+     * @param removes other spellings of the key
+     */
+    record SwitchWrite(
+            String key,
+            long version,
+            String text,
+            @Json.Flag boolean stored,
+            List<String> removes,
+            Optional<String> remark) {}
 
     /**
      * The result of checking the text of a flag.

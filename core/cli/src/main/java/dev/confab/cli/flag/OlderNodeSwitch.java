@@ -1,0 +1,96 @@
+package dev.confab.cli.flag;
+
+import dev.confab.cli.client.ApiRequest;
+import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.read.LayerChoice;
+import dev.confab.internal.api.FlagSwitch;
+import dev.confab.internal.api.FlagSwitch.Own;
+import dev.confab.internal.api.FlagSwitch.Validity;
+import dev.confab.internal.api.KeySpelling;
+import dev.confab.internal.api.message.FlagMessages.FlagCheck;
+import dev.confab.internal.api.message.FlagMessages.FlagPage;
+import dev.confab.internal.api.message.FlagMessages.FlagState;
+import dev.confab.internal.api.message.FlagMessages.FlagView;
+import dev.confab.internal.api.message.FlagMessages.SwitchPlan;
+import dev.confab.internal.api.message.FlagMessages.SwitchState;
+import dev.confab.internal.api.message.NodeMessages.HeadView;
+import dev.confab.internal.api.message.ValueMessages.KeyView;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
+import dev.confab.internal.api.message.WriteMessages.ChangeBody;
+import dev.confab.internal.api.message.WriteMessages.TransactionBody;
+import dev.confab.internal.flags.FlagText;
+import java.util.List;
+import java.util.Optional;
+
+/** Gathers what {@link FlagSwitch} needs from a node before 0.9.0, which cannot plan a switch. Confined to the command's thread. */
+record OlderNodeSwitch(ClusterClient cluster, String namespace, String name) {
+
+    private static final String UNCHECKED =
+            "this node is older than 0.9.0, so schedules, rollouts and the higher layers of"
+                    + " stopped applications were not checked";
+
+    SwitchPlan plan(LayerChoice choice, SwitchState to) {
+        HeadView head = cluster.head();
+        List<String> keys = cluster.values(namespace).keySet().stream()
+                .filter(key -> KeySpelling.folded(key).equals(KeySpelling.folded(FlagText.key(name))))
+                .toList();
+        String key = keys.isEmpty() ? FlagText.key(name) : keys.get(0);
+        Optional<KeyView> stored = cluster.find(ApiRequest.inNamespace("GET", "keys", namespace, key), KeyView.class);
+        Optional<FlagCheck> check = check(choice);
+        FlagSwitch flag = new FlagSwitch(
+                namespace,
+                key,
+                stored.map(one -> own(one, check)),
+                keys.stream().skip(1).toList(),
+                head.revision());
+        if (to == SwitchState.ON) {
+            return new SwitchPlan(head.position(), flag.on(), List.of(), List.of());
+        }
+        String text = stored.map(KeyView::value)
+                .or(() -> check.map(inherited -> String.join(";", inherited.lines())))
+                .orElseThrow(flag::unknown);
+        if (!FlagSwitch.looksBoolean(text) && !has(check, FlagState.SEALED)) {
+            throw flag.notBoolean();
+        }
+        return new SwitchPlan(head.position(), flag.off(rules -> isAllowed(key, rules)), List.of(), List.of(UNCHECKED));
+    }
+
+    /** Empty if no layer has the flag, or the node is older than 0.8.0. */
+    private Optional<FlagCheck> check(LayerChoice choice) {
+        ApiRequest request = ApiRequest.inNamespace("GET", "flags", namespace)
+                .withEach("layer", choice.parameters())
+                .withText("name", name);
+        return cluster.find(request, FlagPage.class)
+                .flatMap(page -> page.flags().stream().findFirst())
+                .map(FlagView::check);
+    }
+
+    private Own own(KeyView stored, Optional<FlagCheck> check) {
+        Optional<PendingView> expiry = cluster.temporaryValues()
+                .filter(one -> one.namespaces().contains(namespace) && one.key().equals(Optional.of(stored.key())))
+                .findFirst();
+        Validity validity = has(check, FlagState.VALID) ? Validity.VALID : Validity.UNKNOWN_OR_INVALID;
+        return new Own(
+                stored.value(),
+                stored.version(),
+                stored.sealed() ? Validity.SEALED : validity,
+                expiry.isPresent(),
+                expiry.flatMap(PendingView::restores));
+    }
+
+    private static boolean has(Optional<FlagCheck> check, FlagState state) {
+        return check.map(FlagCheck::state).equals(Optional.of(state));
+    }
+
+    private boolean isAllowed(String key, String text) {
+        TransactionBody body = new TransactionBody(
+                List.of(),
+                List.of(ChangeBody.of(namespace, key, text, null)),
+                false,
+                Optional.empty(),
+                Optional.empty());
+        return cluster.dryRun(ApiRequest.of("POST", "transactions").withBody(body))
+                .refusal()
+                .isEmpty();
+    }
+}

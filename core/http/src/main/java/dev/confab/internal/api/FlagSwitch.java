@@ -1,0 +1,166 @@
+package dev.confab.internal.api;
+
+import dev.confab.internal.api.message.FlagMessages.FlagCheck;
+import dev.confab.internal.api.message.FlagMessages.SwitchState;
+import dev.confab.internal.api.message.FlagMessages.SwitchWrite;
+import dev.confab.internal.flags.FlagSyntaxException;
+import dev.confab.internal.flags.FlagText;
+import dev.confab.internal.text.ShellLine;
+import dev.confab.internal.write.FlagWarnings;
+import dev.confab.settings.ValueType;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Decides what switching a boolean flag writes, for the command line and the console. Immutable.
+ *
+ * @param own what the namespace itself has under that key
+ * @param otherSpellings of the key, in the namespace or its rollout. Applications reject a flag that has two
+ * @param revision of the cluster, when this was read
+ */
+public record FlagSwitch(String namespace, String key, Optional<Own> own, List<String> otherSpellings, long revision) {
+
+    private static final String FALSE = "false";
+    private static final Pattern PREFIX = Pattern.compile("(?i)\\s*+false\\s*+; ?");
+    private static final Pattern BOOLEAN_RULE = Pattern.compile("(?i)(?:^|;)\\s*+(?:true|false)\\b");
+
+    /** Whether applications accept a text. Otherwise they would reject it with the prefix too. */
+    public enum Validity {
+        VALID,
+        /** Valid now, but a rollout, a schedule or an expiry changes one of its lists. */
+        LIST_CHANGES,
+        UNKNOWN_OR_INVALID,
+        SEALED
+    }
+
+    /** A stored text. If it is temporary, {@code restores} is what returns after it. */
+    public record Own(String text, long version, Validity validity, boolean isTemporary, Optional<String> restores) {}
+
+    /** Empty unless the text is boolean rules. They are off if the first gives everybody false. */
+    public static Optional<SwitchState> stateOf(String text) {
+        return parse(text).filter(FlagWarnings::givesOnlyBooleans).map(rules -> {
+            boolean isOff = parse(rules.lines().get(0))
+                    .filter(first -> first.values().stream().noneMatch(ValueType.of(Boolean.class)::decode))
+                    .isPresent();
+            return isOff ? SwitchState.OFF : SwitchState.ON;
+        });
+    }
+
+    public static Optional<SwitchState> stateOf(FlagCheck check) {
+        return stateOf(String.join(";", check.lines()));
+    }
+
+    /** Says what to do about a higher layer that keeps the flag on. */
+    public static String overriddenIn(String layer, String key) {
+        return layer + " has rules of its own; use " + offCommand(layer, key);
+    }
+
+    static String offCommand(String layer, String key) {
+        return ShellLine.of("confab flag off", layer, FlagText.nameOf(key));
+    }
+
+    static boolean isOff(String text) {
+        return stateOf(text).equals(Optional.of(SwitchState.OFF));
+    }
+
+    /** Also true for boolean rules with a mistake. */
+    public static boolean looksBoolean(String text) {
+        return stateOf(text).isPresent() || BOOLEAN_RULE.matcher(text).find();
+    }
+
+    private static Optional<FlagText> parse(String text) {
+        try {
+            return Optional.of(FlagText.parse(text));
+        } catch (FlagSyntaxException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Keeps the rules if it can. The predicate says whether the schema and the limits allow a text under the key. */
+    public SwitchWrite off(Predicate<String> isAllowed) {
+        if (own.isEmpty()) {
+            return plainFalse(namespace + " has no rules of its own", ShellLine.of("confab remove", namespace, key));
+        }
+        Own stored = own.get();
+        String kept = isOff(stored.text()) ? stored.text() : FALSE + "; " + stored.text();
+        String rollback = ShellLine.of("confab rollback", "--to " + revision, List.of(namespace, key));
+        return whyNotKept(stored, kept, isAllowed)
+                .map(why -> plainFalse(why, rollback))
+                .orElseGet(() -> write(kept, Optional.empty()));
+    }
+
+    private static Optional<String> whyNotKept(Own stored, String kept, Predicate<String> isAllowed) {
+        if (stored.validity() == Validity.SEALED) {
+            return Optional.of("the rules are sealed");
+        } else if (kept.equals(FALSE)) {
+            return Optional.empty();
+        } else if (stored.validity() == Validity.LIST_CHANGES) {
+            return Optional.of("a list of the rules is about to change");
+        } else if (stored.validity() != Validity.VALID || !isOff(kept)) {
+            return Optional.of("applications may reject the rules");
+        } else if (stored.isTemporary() && !isOff(stored.text())) {
+            return Optional.of("the rules are temporary");
+        }
+        return isAllowed.test(kept) ? Optional.empty() : Optional.of("the schema or a limit allows no more rules");
+    }
+
+    /** Throws a {@link Problem} unless removing the prefix leaves the namespace's permanent, valid rules */
+    public SwitchWrite on() {
+        Own stored = own.orElseThrow(() -> cannotSwitchOn("that namespace has no rules for it"));
+        Matcher prefix = PREFIX.matcher(stored.text());
+        if (stored.validity() == Validity.SEALED) {
+            throw cannotSwitchOn("its rules are sealed");
+        } else if (!prefix.lookingAt()) {
+            throw cannotSwitchOn("its rules do not begin with \"false;\"");
+        }
+        String rest = stored.text().substring(prefix.end());
+        if (stored.validity() == Validity.UNKNOWN_OR_INVALID || stateOf(rest).isEmpty()) {
+            throw cannotSwitchOn("applications may reject the rules after \"false;\"");
+        } else if (stored.isTemporary() && !stored.restores().equals(Optional.of(rest))) {
+            throw cannotSwitchOn("that would make temporary rules permanent");
+        }
+        return write(
+                rest, isOff(rest) ? Optional.of("the remaining rules give everybody false too") : Optional.empty());
+    }
+
+    /** The refusal of a name that is probably mistyped. */
+    public Problem unknown() {
+        return cannotSwitchOff(
+                "no layer that you may read has it, and no application is known to read it. If the name is right");
+    }
+
+    public Problem notBoolean() {
+        return cannotSwitchOff("its values are not booleans. If applications read it as a boolean");
+    }
+
+    private Problem cannotSwitchOff(String why) {
+        return refusal("off", why + ", use " + ShellLine.of("confab flag set", namespace, FlagText.nameOf(key), FALSE));
+    }
+
+    private Problem cannotSwitchOn(String why) {
+        return refusal(
+                "on",
+                why + ". Set its rules, or roll back to earlier ones; see "
+                        + ShellLine.of("confab history", namespace, key));
+    }
+
+    private Problem refusal(String direction, String why) {
+        return new Problem(
+                Problem.Type.CONFLICT,
+                FlagText.nameOf(key) + " cannot be switched " + direction + " in " + namespace + ", since " + why);
+    }
+
+    private SwitchWrite plainFalse(String why, String undo) {
+        return write(FALSE, Optional.of("this writes plain false, since " + why + "; to go back: " + undo));
+    }
+
+    private SwitchWrite write(String text, Optional<String> remark) {
+        boolean isStored = own.filter(
+                        stored -> !stored.isTemporary() && stored.text().equals(text))
+                .isPresent();
+        return new SwitchWrite(key, own.map(Own::version).orElse(0L), text, isStored, otherSpellings, remark);
+    }
+}
