@@ -29,7 +29,7 @@ import {
 import { keyName, value } from '../values.js';
 import { useWork } from '../work.js';
 import { DescribeButton, DescriptionEditor, description, descriptionOf } from './description.js';
-import { flagOf } from './flags.js';
+import { flagOf } from './flag-rules.js';
 import { KeyEditor } from './key.js';
 import { LayerNotice, SURVEY_MILLIS, useLayers } from './layers.js';
 import { ListEditor, beginListEdit } from './list.js';
@@ -233,7 +233,7 @@ function rowsOf(entries, lists) {
 /** @typedef {import('./key.js').KeyEdit | import('./list.js').ListEdit | import('./description.js').DescriptionEdit} Edit */
 
 /** Returns the open dialog, and a function that opens one. @param {string} ns @param {import('./layers.js').Layers} layering @returns {[Children, (edit: Edit) => void]} */
-function useEditor(ns, { layer, running }) {
+export function useEditor(ns, { layer, running }) {
     const [opened, open] = useState(/** @type {Edit | null} */ (null));
     const [edit, onChange] = useWork(address('browse', { ns }), `an edit in ${ns}`, opened);
     const onClose = () => {

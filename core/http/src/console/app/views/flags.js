@@ -1,195 +1,117 @@
-// Feature flags rule by rule, and what a subject gets. The node parses and evaluates them.
-import { Shared, h, useEffect, useState } from '../preact.js';
-import { send, useReading } from '../api.js';
-import { draft } from '../draft.js';
-import { Shortened, all, area, authorship, badge, breakable, field, link, loaded, muted, note, pages, row, some, table } from '../ui.js';
-import { marked } from '../unseen.js';
+// The page of an application's feature flags.
+import { h, useState } from '../preact.js';
+import { send, useApi } from '../api.js';
+import { draft, draftOf } from '../draft.js';
+import { withMasks } from '../masks.js';
+import { useDraftRights } from '../proposals/rights.js';
+import { Form, all, authorship, badge, breakable, link, loaded, muted, note, pages, row, table } from '../ui.js';
 import { keyName } from '../values.js';
+import { description } from './description.js';
+import { useEditor } from './entries.js';
+import { PREFIX, SubjectFields, flagOf, result, rules, unreadable, useTrial } from './flag-rules.js';
+import { FlagSwitch } from './flag-switch.js';
 import { LayerNotice, useLayers } from './layers.js';
 import { pathTitle } from './tree.js';
 
-const PREFIX = 'flags.';
-const RULES_MAX = 20;
-const CHARS_MAX = 300;
-const CONTEXT_CHARS = 60;
-const TYPING_MILLIS = 250;
+const NAMES_MAX = 3;
 
-const REASONS = {
-    EVERYBODY: 'everybody gets it',
-    CONDITION: 'meets the condition',
-    SHARE: 'is in the share',
-    OTHERWISE: 'no earlier rule matches',
-};
-
-/** It goes from view to view, but not into the address: an id may be personal. */
-const subject = new Shared({ id: '', labels: '' });
-
-/** Returns the name of that key's flag, if it is one. @param {string} key */
-export const flagOf = (key) => (key.toLowerCase().startsWith(PREFIX) && !key.includes('[') ? key.slice(PREFIX.length) : '');
+/** A rejection is reported some time after its commit. */
+const REJECTIONS_MILLIS = 5000;
 
 /** @param {import('../ui.js').ViewProps} props */
 export function Flags({ at }) {
     const { ns, name, after, layers } = at;
     const layering = useLayers(at);
-    const page = useTrial({ namespaceName: ns, layer: layering.layer, name, after });
+    const query = { namespaceName: ns, layer: layering.layer, name, after };
+    const page = useTrial(query);
+    // A request of its own, since it waits for all nodes.
+    const survey = useApi('Flags', page.data ? 'flags/-' : '', {
+        query: { ...query, rejections: true },
+        everyMillis: REJECTIONS_MILLIS,
+        dependsOn: page.data?.flags.map(({ changed }) => changed?.revision),
+    });
+    const rollouts = useApi('Rollouts', 'rollouts', { query: { open: true } }).data?.rollouts ?? [];
     const drafted = draft.use().filter((change) => change.namespace === ns);
+    const { missing, mustPropose } = useDraftRights([ns]);
+    const [editor, edit] = useEditor(ns, layering);
+    const [switching, setSwitching] = useState(/** @type {import('./flag-switch.js').Switch | null} */ (null));
+
     /** @param {Api['Flag']} flag */
-    const cells = ({ name, layer, changed, temporary, check }) => [
-        all(
-            link(keyName(name), 'browse', { ns, filter: PREFIX + name, layers }),
-            temporary && badge('warn', 'temporary'),
-            drafted.some(({ key }) => flagOf(key) === name) && badge('info', 'in the draft'),
-        ),
-        rules(check),
-        result(check) ?? muted('unknown'),
-        layer === ns ? 'here' : link(breakable(layer, '/'), 'flags', { ns: layer }),
-        changed && authorship(changed),
-    ];
+    function cells(flag) {
+        const { name, layer, changed, temporary, check, switched } = flag;
+        const rejectedBy = survey.data?.flags.find((each) => each.name === name)?.rejectedBy ?? [];
+        const isOff = switched === 'OFF' && check.state === 'VALID' && rejectedBy.length === 0;
+        const mayBeBoolean = Boolean(switched) || rejectedBy.length > 0 || ['INVALID', 'SEALED'].includes(check.state);
+        const mayBeOn = !isOff || temporary || rollouts.some(({ namespaces }) => namespaces.some((each) => layering.layers.includes(each)));
+        /** @param {string} text @param {() => unknown} onSubmit */
+        const action = (text, onSubmit) =>
+            h(
+                Form,
+                { onSubmit },
+                h('button', { disabled: Boolean(missing), title: missing, class: 'small', 'aria-label': `${text} ${name}` }, text),
+            );
+        return [
+            all(
+                link(keyName(name), 'browse', { ns, filter: PREFIX + name, layers }),
+                isOff && badge('info', 'off'),
+                temporary && badge('warn', 'temporary'),
+                drafted.some(({ key }) => flagOf(key) === name) && badge('info', 'in the draft'),
+                description(flag.description, layer),
+            ),
+            all(rules(isOff ? { ...check, warnings: [] } : check), rejection(rejectedBy)),
+            (rejectedBy.length === 0 && result(check)) || muted('–'),
+            layer === ns ? 'here' : link(breakable(layer, '/'), 'flags', { ns: layer }),
+            changed && authorship(changed),
+            row(
+                mayBeBoolean && mayBeOn && action('Switch off', () => setSwitching({ name, to: 'off' })),
+                isOff && layer === ns && check.lines.length > 1 && action('Switch on', () => setSwitching({ name, to: 'on' })),
+                action(layer === ns ? 'Edit' : 'Override', async () => edit(await beginEdit(ns, layering.layer, flag))),
+            ),
+        ];
+    }
+
     return all(
         pathTitle(ns),
         row(h('h2', null, 'Flags'), name && link('All flags', 'flags', { ns, layers }), link('All keys', 'browse', { ns, layers })),
         h(LayerNotice, { at, shown: layering, view: 'flags' }),
-        h(SubjectFields, null),
+        drafted.length > 0 &&
+            note('info', 'Your draft is not saved yet. ', link(mustPropose ? 'Review and propose' : 'Review and save', 'draft')),
+        survey.error && note('warn', `The applications could not be asked whether they reject rules: ${survey.error.message}`),
+        !editor && h(SubjectFields, null),
         loaded(page, (data) => [
             unreadable(data),
             h(
                 'div',
                 { class: 'flags' },
                 table(
-                    ['Flag', 'Saved rules', 'The subject gets', 'Layer', 'Changed'],
+                    ['Flag', 'Saved rules', 'The subject gets', 'Layer', 'Changed', 'Actions'],
                     data.flags.map(cells),
                     `There is no flag here. Add a key that begins with “${PREFIX}”.`,
                 ),
             ),
             pages('flags', at, 'after', data.next),
         ]),
+        editor,
+        switching && h(FlagSwitch, { ...switching, ns, layer: layering.layer, mustPropose, onClose: () => setSwitching(null) }),
     );
 }
 
-/** The rules in an editor, with the saved lists. @param {{ns: string, layer?: string[], name: string, text: string}} props */
-export function DraftTrial({ ns, layer, name, text }) {
-    const { data, error } = useTrial({ namespaceName: ns, layer, name: useSettled(name) }, text);
-    const check = data?.flags[0].check;
-    return all(
-        check && (check.state === 'OTHER' ? remark(check) : rules(check)),
-        h(SubjectFields, null),
-        error && note('warn', `These rules cannot be tried: ${error.message}`),
-        data && unreadable(data),
-        check?.result && note('info', 'The subject gets ', result(check)),
-    );
+/** @param {string[]} names */
+function rejection(names) {
+    const more = names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : '';
+    return names.length > 0 && note('bad', `Rejected by ${names.slice(0, NAMES_MAX).join(', ')}${more}, where these rules have no effect.`);
 }
 
-/** Asks again after a pause in typing, while the old answer stays. @param {Query} query @param {string} [rules] a draft */
-function useTrial(query, rules) {
-    const { id, labels } = subject.use();
-    const body = useSettled(JSON.stringify({ id: id.trim() || undefined, labels: labelsOf(labels).byName, rules }));
-    const ask = () => send('Flags', 'flag-trials/-', { query, body: JSON.parse(body) });
-    return useReading(JSON.stringify(query), ask, { variant: body });
-}
-
-/** @param {string} text */
-function useSettled(text) {
-    const [settled, settle] = useState(text);
-    useEffect(() => {
-        const timer = setTimeout(() => settle(text), TYPING_MILLIS);
-        return () => clearTimeout(timer);
-    }, [text]);
-    return settled;
-}
-
-/** @param {string} text */
-function labelsOf(text) {
-    /** @type {Record<string, string[]>} */
-    const byName = Object.create(null);
-    let wrong;
-    for (const line of text.split('\n').filter((each) => each.trim())) {
-        const sign = line.indexOf('=');
-        if (sign < 1) {
-            wrong ??= line;
-        } else {
-            (byName[line.slice(0, sign).trim()] ??= []).push(line.slice(sign + 1).trim());
-        }
+/** @param {string} namespace @param {string[] | undefined} layer @param {Api['Flag']} flag */
+async function beginEdit(namespace, layer, { name, description }) {
+    const page = await send('Entries', 'entries/-', { query: { namespaceName: namespace, layer, filter: PREFIX + name } });
+    const entry = page.entries.find(({ key }) => flagOf(key) === name);
+    if (!entry) {
+        throw new Error('Its key was not found. Look for it under All keys.');
     }
-    return { byName, wrong };
-}
-
-function SubjectFields() {
-    const { id, labels } = subject.use();
-    const { wrong } = labelsOf(labels);
-    return all(
-        h(
-            'div',
-            { class: 'subject' },
-            field('Try a subject: its id', {
-                value: id,
-                onInput: (event) => subject.set({ ...subject.value, id: event.currentTarget.value }),
-                onKeyDown: (event) => event.key === 'Enter' && event.preventDefault(), // it would close the editor
-            }),
-            area('Labels, one on each line', {
-                rows: 2,
-                placeholder: 'tier=beta',
-                value: labels,
-                onInput: (event) => subject.set({ ...subject.value, labels: event.currentTarget.value }),
-            }),
-        ),
-        wrong && muted(`“${wrong}” is left out. Write a label like tier=beta.`),
+    const seen = await withMasks(
+        namespace,
+        draftOf(namespace).filter(({ key }) => key === entry.key),
     );
+    return { namespace, base: page.position, seen, entry, key: entry.key, description };
 }
-
-/** @param {Api['FlagCheck']} check */
-function rules(check) {
-    const { lines, index, warnings, result } = check;
-    /** @param {string} line @param {number} i */
-    const item = (line, i) => h('li', { 'aria-current': result?.rule === i + 1 }, long(line));
-    return all(
-        index === undefined
-            ? lines.length > 0 && some(lines, RULES_MAX, 'rule', (shown) => h('ol', { class: 'rules' }, shown.map(item)))
-            : check.state === 'OTHER'
-              ? long(lines[0])
-              : mistake(lines[0], index),
-        remark(check),
-        warnings.map((text) => note('warn', `Warning: ${text}.`)),
-    );
-}
-
-/** @param {string} text */
-function long(text) {
-    /** @param {number} shown */
-    const show = (shown) => h('code', null, marked(text.slice(0, shown), { isLast: shown >= text.length }));
-    return h(Shortened, { total: text.length, first: CHARS_MAX, noun: 'character', show });
-}
-
-/** @param {string} text @param {number} index */
-function mistake(text, index) {
-    const [from, to] = [Math.max(0, index - CONTEXT_CHARS), index + CONTEXT_CHARS];
-    const [word] = text.slice(index, to).match(/^\S*/) ?? [''];
-    return h(
-        'code',
-        { class: 'value' },
-        from > 0 && '…',
-        text.slice(from, index),
-        h('mark', null, word || ' '),
-        text.slice(index + word.length, to),
-        to < text.length && '…',
-    );
-}
-
-/** @param {Api['FlagCheck']} check */
-function remark({ state, why }) {
-    return {
-        VALID: null,
-        INVALID: note('bad', `Applications reject this: ${why}.`),
-        OTHER: muted(`Not the rules of a flag: ${why}.`),
-        UNRESOLVED: muted(`Cannot be tried: ${why}.`),
-        HIDDEN: muted(`Not shown: ${why}.`),
-        SEALED: badge('info', 'sealed'),
-    }[state];
-}
-
-/** @param {Api['FlagCheck']} check */
-const result = ({ result }) =>
-    result && all(h('strong', null, long(result.value)), muted(`Rule ${result.rule}: ${REASONS[result.reason]}`));
-
-/** @param {Api['Flags']} page */
-const unreadable = ({ unreadableLayers }) =>
-    unreadableLayers.length > 0 && note('warn', `You may not read ${unreadableLayers.join(', ')}, which may have other flags and lists.`);

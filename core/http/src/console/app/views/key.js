@@ -6,7 +6,7 @@ import { addToDraft } from '../draft.js';
 import { Dialog, button, field, muted, note, row } from '../ui.js';
 import { ENTER_HINT, isHidden, isOneLine, isSealed, valueArea } from '../values.js';
 import { description } from './description.js';
-import { DraftTrial, flagOf } from './flags.js';
+import { DraftTrial, examples, flagOf } from './flag-rules.js';
 
 /**
  * @typedef {{namespace: string, base: string, seen: import('../draft.js').Change[]}} Origin
@@ -65,6 +65,7 @@ export function KeyEditor({ edit, layer, isTyped, onChange, onClose }) {
                 }),
                 'It has no placeholder: store each ${ as $${',
             ),
+        flag && choices.length === 0 && row(examples()),
         flag && text && h(DraftTrial, { ns: edit.namespace, layer, name: flag, text: stored }),
         muted(withoutDescriptions(entry?.rule)),
         description(edit.description, edit.namespace),

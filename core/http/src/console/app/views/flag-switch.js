@@ -1,0 +1,71 @@
+// Confirms switching a flag off or on, and saves or proposes it. The node decides what is written.
+import { h, useState } from '../preact.js';
+import { useApi, warnings } from '../api.js';
+import { differences } from '../changes.js';
+import { propose } from '../proposals/actions.js';
+import { newId } from '../proposals/names.js';
+import { BLANK_TIMING } from '../timing.js';
+import { Dialog, go, loaded, muted, note, reasonField } from '../ui.js';
+import { verdict } from '../values.js';
+import { saveChanges, transaction, withBase } from '../writes.js';
+import { showSaved } from './preview.js';
+
+/** @typedef {{name: string, to: 'off' | 'on'}} Switch */
+
+/** Whether it is the warning that every switched-off flag with rules gets. @param {string} warning */
+const isUnreached = (warning) => warning.includes('nobody gets past rule 1,');
+
+/** @param {Switch & {ns: string, layer?: string[], mustPropose: boolean, onClose: () => void}} props */
+export function FlagSwitch({ ns, layer, name, to, mustPropose, onClose }) {
+    const [reason, setReason] = useState('');
+    const [progress, report] = useState('');
+    const [proposalId] = useState(newId);
+    const planned = useApi('FlagSwitch', 'flag-switches/-', { query: { namespaceName: ns, layer, name, to } });
+    const plan = planned.error ? undefined : planned.data;
+    const changes = plan ? changesOf(ns, plan.write) : [];
+    const preview = useApi('Tried', plan ? 'transactions' : '', { query: { dryRun: true }, body: transaction(changes) });
+
+    async function onSubmit() {
+        if (!plan || !preview.data) {
+            throw new Error('Nothing was written, since no change is shown above.');
+        }
+        const list = withBase(changes, plan.position);
+        const timing = { ...BLANK_TIMING, reason };
+        if (mustPropose) {
+            go('proposal', await propose(proposalId, list, timing, report));
+        } else {
+            showSaved(await saveChanges({ list, timing, tried: preview.data }, report), list, timing);
+            warnings.set([
+                ...plan.obstacles.map((why) => `${name} may still be on: ${why}`),
+                ...warnings.value.filter((text) => !isUnreached(text)),
+            ]);
+        }
+    }
+
+    return h(
+        Dialog,
+        { title: `Switch ${to} ${name}`, action: mustPropose ? 'Propose' : `Switch ${to}`, isTyped: false, onClose, onSubmit },
+        loaded(planned, (plan) =>
+            loaded(preview, (tried) => [
+                differences(tried.differences, preview.reveal),
+                plan.write.remark && note('info', `Note: ${plan.write.remark}`),
+                plan.obstacles.map((why) => note('bad', `It may stay on: ${why}`)),
+                plan.warnings.map((text) => note('warn', `Warning: ${text}`)),
+                verdict({
+                    ...tried,
+                    denial: mustPropose ? undefined : tried.denial,
+                    warnings: tried.warnings?.filter((text) => !isUnreached(text)),
+                }),
+            ]),
+        ),
+        reasonField(reason, setReason, true),
+        mustPropose && muted('Nothing changes until somebody with WRITE approves it.'),
+        progress && note('warn', progress),
+    );
+}
+
+/** @param {string} namespace @param {Api['FlagSwitch']['write']} write */
+function changesOf(namespace, { key, text, removes }) {
+    const changes = [{ key, value: text }, ...removes.map((other) => ({ key: other, value: null }))];
+    return changes.map((change) => ({ ...change, namespace, base: '' }));
+}
