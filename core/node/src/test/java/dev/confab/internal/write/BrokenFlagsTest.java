@@ -83,6 +83,8 @@ final class BrokenFlagsTest {
         put("prod", "flags.x", RULES);
         Set<FlagIndex.FlagKey> indexed = FlagIndex.flagsNaming(state(), "beta-testers");
         put("prod", "size", "1");
+        put("prod", "flags.y", "true");
+        put("prod", "flags.x", "false; " + RULES);
 
         assertThat(FlagIndex.flagsNaming(state(), "beta-testers")).hasSize(1).isSameAs(indexed);
         assertThat(Warnings.mayApply(state(), update("banner", "a\nb"), Instant.now()))

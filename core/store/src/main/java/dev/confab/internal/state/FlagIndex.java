@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which flags name which lists, so that the write of any other key costs one lookup. States share an index until a flag changes, and the
- * first that is asked fills it. Thread-safe.
+ * Which flags name which lists, so that the write of any other key costs one lookup. States share an index until a flag names other
+ * lists, and the first that is asked fills it. Thread-safe.
  */
 public final class FlagIndex {
 
@@ -45,13 +44,28 @@ public final class FlagIndex {
         return known.isEmpty() ? Set.of() : known.getOrDefault(ListKeys.rootOf(key), Set.of());
     }
 
-    FlagIndex after(List<Change> changes) {
+    FlagIndex after(State before, List<Change> changes) {
         for (Change change : changes) {
-            if (isBelowFlags(change.key())) {
+            if (isBelowFlags(change.key()) && namesOtherLists(before, change)) {
                 return new FlagIndex();
             }
         }
         return this;
+    }
+
+    private static boolean namesOtherLists(State before, Change change) {
+        String old = before.namespace(change.namespace()).value(change.key());
+        return !listNames(old).equals(listNames(change.newValue()));
+    }
+
+    private static List<String> listNames(@Nullable String rules) {
+        return rules == null
+                ? List.of()
+                : PLACEHOLDER
+                        .matcher(rules)
+                        .results()
+                        .map(list -> list.group(1).strip())
+                        .toList();
     }
 
     private static Map<String, Set<FlagKey>> read(State state) {
@@ -68,10 +82,8 @@ public final class FlagIndex {
     }
 
     private static void add(FlagKey flag, String rules, Map<String, Set<FlagKey>> into) {
-        Matcher list = PLACEHOLDER.matcher(rules);
-        while (list.find()) {
-            into.computeIfAbsent(Namespace.rootOf(list.group(1).strip()), any -> new HashSet<>())
-                    .add(flag);
+        for (String list : listNames(rules)) {
+            into.computeIfAbsent(Namespace.rootOf(list), any -> new HashSet<>()).add(flag);
         }
     }
 }

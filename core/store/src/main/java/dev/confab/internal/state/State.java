@@ -180,7 +180,7 @@ public final class State {
             spare = Tombstones.spare(next);
         }
         next.spareTombstones = spare;
-        next.flagIndex = flagIndex.after(commit.changes());
+        next.flagIndex = flagIndex.after(this, commit.changes());
         next.seals = keepsSeals ? seals : null;
         Census known = census;
         if (known != null && commit.settings().isEmpty()) {
