@@ -1522,12 +1522,13 @@ components:
       check: {$ref: '#/components/schemas/FlagCheck'}}}
     FlagSwitch: {type: object, additionalProperties: false, required: [position, write, obstacles, warnings], properties: {
       position: {$ref: '#/components/schemas/Position'},
-      write: {type: object, additionalProperties: false, required: [key, version, text, removes], properties: {
+      write: {type: object, additionalProperties: false, required: [key, version, text, removes, expectedWarnings], properties: {
         key: {type: string},
         version: {type: integer, format: int64, description: For the condition of the transaction.},
         text: {type: string},
         stored: {type: boolean, description: The text is the key's permanent value already.},
         removes: {$ref: '#/components/schemas/Texts', description: Other spellings of the key.},
+        expectedWarnings: {$ref: '#/components/schemas/Texts', description: Those that the write gets for the rules that it switches off.},
         remark: {type: string}}},
       obstacles: {$ref: '#/components/schemas/Texts', description: What keeps the flag on in spite of the write.},
       warnings: {$ref: '#/components/schemas/Texts'}}}

@@ -76,10 +76,12 @@ describe('flags', { timeout: 600_000 }, () => {
         await alice.sees(`It may stay on: ${WEB}/eu has rules of its own`);
         await alice.fill('Reason', 'INC-9');
         await alice.inspect('flag-off');
+        assert.equal(await alice.page.getByText('are valid, but nobody gets past').count(), 0);
         await alice.click('Switch off');
         await alice.sees('Saved as revision');
         assert.equal(await stored(), `false; ${rules}`);
         await alice.inspect('flag-switched');
+        assert.equal(await alice.page.getByText('are valid, but nobody gets past').count(), 0);
 
         await alice.open(`flags?ns=${WEB}`);
         await alice.click('Switch on new-login');

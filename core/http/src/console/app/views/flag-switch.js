@@ -12,9 +12,6 @@ import { showSaved } from './preview.js';
 
 /** @typedef {{name: string, to: 'off' | 'on'}} Switch */
 
-/** Whether it is the warning that every switched-off flag with rules gets. @param {string} warning */
-const isUnreached = (warning) => warning.includes('nobody gets past rule 1,');
-
 /** @param {Switch & {ns: string, layer?: string[], mustPropose: boolean, onClose: () => void}} props */
 export function FlagSwitch({ ns, layer, name, to, mustPropose, onClose }) {
     const [reason, setReason] = useState('');
@@ -24,6 +21,8 @@ export function FlagSwitch({ ns, layer, name, to, mustPropose, onClose }) {
     const plan = planned.error ? undefined : planned.data;
     const changes = plan ? changesOf(ns, plan.write) : [];
     const preview = useApi('Tried', plan ? 'transactions' : '', { query: { dryRun: true }, body: transaction(changes) });
+    /** @param {string} warning */
+    const isUnexpected = (warning) => !plan?.write.expectedWarnings.includes(warning);
 
     async function onSubmit() {
         if (!plan || !preview.data) {
@@ -35,10 +34,7 @@ export function FlagSwitch({ ns, layer, name, to, mustPropose, onClose }) {
             go('proposal', await propose(proposalId, list, timing, report));
         } else {
             showSaved(await saveChanges({ list, timing, tried: preview.data }, report), list, timing);
-            warnings.set([
-                ...plan.obstacles.map((why) => `${name} may still be on: ${why}`),
-                ...warnings.value.filter((text) => !isUnreached(text)),
-            ]);
+            warnings.set([...plan.obstacles.map((why) => `${name} may still be on: ${why}`), ...warnings.value.filter(isUnexpected)]);
         }
     }
 
@@ -54,7 +50,7 @@ export function FlagSwitch({ ns, layer, name, to, mustPropose, onClose }) {
                 verdict({
                     ...tried,
                     denial: mustPropose ? undefined : tried.denial,
-                    warnings: tried.warnings?.filter((text) => !isUnreached(text)),
+                    warnings: tried.warnings?.filter(isUnexpected),
                 }),
             ]),
         ),

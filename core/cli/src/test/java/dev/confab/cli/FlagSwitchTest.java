@@ -162,6 +162,20 @@ final class FlagSwitchTest {
     }
 
     @Test
+    void shouldRefuseAMistypedNamespaceThatInheritsTheFlag() {
+        done("flag set typo new-pay true");
+        done("put typo/stopped/eu size 1");
+        try (Flag<Boolean> flag = read(node, "typo")) {
+            assertThat(refused("flag off typo/wbe new-pay")).contains("that namespace has no keys");
+            assertThat(node.map("typo/wbe").toMap()).isEmpty();
+
+            done("flag off typo/stopped new-pay");
+            done("flag off typo/web new-pay");
+            assertThat(isOnForAnybody(flag)).isFalse();
+        }
+    }
+
+    @Test
     void shouldTakeAWordThatAnApplicationRejectsForAMistake() {
         try (Flag<Boolean> flag = read(node, "rejected")) {
             refused("flag set rejected newPay disabled --wait");

@@ -15,7 +15,6 @@ import dev.confab.internal.api.message.WriteMessages.ConditionBody;
 import dev.confab.internal.api.message.WriteMessages.TransactionBody;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
-import dev.confab.internal.write.FlagWarnings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,8 +62,7 @@ abstract class FlagSwitchCommand extends NamespaceWriteCommand {
                 write.stored(),
                 Optional.empty(),
                 Optional.empty());
-        WarningFilter unreachedRules =
-                new WarningFilter(Set.copyOf(FlagWarnings.of(namespace, key, write.text(), false)));
+        WarningFilter unreachedRules = new WarningFilter(Set.copyOf(write.expectedWarnings()));
         return unreachedRules.apply(
                 cluster.write(request("POST", "transactions").withBody(body), List.of(namespace)));
     }

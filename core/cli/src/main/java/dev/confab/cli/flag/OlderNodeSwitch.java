@@ -21,6 +21,7 @@ import dev.confab.internal.api.message.WriteMessages.TransactionBody;
 import dev.confab.internal.flags.FlagText;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Gathers what {@link FlagSwitch} needs from a node before 0.9.0, which cannot plan a switch. Confined to the command's thread. */
 record OlderNodeSwitch(ClusterClient cluster, String namespace, String name) {
@@ -31,7 +32,8 @@ record OlderNodeSwitch(ClusterClient cluster, String namespace, String name) {
 
     SwitchPlan plan(LayerChoice choice, SwitchState to) {
         HeadView head = cluster.head();
-        List<String> keys = cluster.values(namespace).keySet().stream()
+        Set<String> allKeys = cluster.values(namespace).keySet();
+        List<String> keys = allKeys.stream()
                 .filter(key -> KeySpelling.folded(key).equals(KeySpelling.folded(FlagText.key(name))))
                 .toList();
         String key = keys.isEmpty() ? FlagText.key(name) : keys.get(0);
@@ -49,7 +51,10 @@ record OlderNodeSwitch(ClusterClient cluster, String namespace, String name) {
         String text = stored.map(KeyView::value)
                 .or(() -> check.map(inherited -> String.join(";", inherited.lines())))
                 .orElseThrow(flag::unknown);
-        if (!FlagSwitch.looksBoolean(text) && !has(check, FlagState.SEALED)) {
+        if (allKeys.isEmpty()
+                && choice.running().map(running -> running.lists().isEmpty()).orElse(true)) {
+            throw flag.unknownNamespace();
+        } else if (!FlagSwitch.looksBoolean(text) && !has(check, FlagState.SEALED)) {
             throw flag.notBoolean();
         }
         return new SwitchPlan(head.position(), flag.off(rules -> isAllowed(key, rules)), List.of(), List.of(UNCHECKED));

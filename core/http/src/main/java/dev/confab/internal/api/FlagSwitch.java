@@ -132,6 +132,12 @@ public record FlagSwitch(String namespace, String key, Optional<Own> own, List<S
                 "no layer that you may read has it, and no application is known to read it. If the name is right");
     }
 
+    /** The refusal of a namespace that is probably mistyped. */
+    public Problem unknownNamespace() {
+        return cannotSwitchOff(
+                "that namespace has no keys, and no running application is known to read it. If the namespace is right");
+    }
+
     public Problem notBoolean() {
         return cannotSwitchOff("its values are not booleans. If applications read it as a boolean");
     }
@@ -161,6 +167,7 @@ public record FlagSwitch(String namespace, String key, Optional<Own> own, List<S
         boolean isStored = own.filter(
                         stored -> !stored.isTemporary() && stored.text().equals(text))
                 .isPresent();
-        return new SwitchWrite(key, own.map(Own::version).orElse(0L), text, isStored, otherSpellings, remark);
+        List<String> expected = isOff(text) ? FlagWarnings.of(namespace, key, text, /* isSealed= */ false) : List.of();
+        return new SwitchWrite(key, own.map(Own::version).orElse(0L), text, isStored, otherSpellings, expected, remark);
     }
 }

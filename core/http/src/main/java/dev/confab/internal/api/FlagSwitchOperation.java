@@ -17,6 +17,7 @@ import dev.confab.internal.state.ScheduledKeys;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.text.ShellLine;
+import dev.confab.internal.usage.LayerSurvey.Scope;
 import dev.confab.internal.write.FlagWarnings;
 import dev.confab.model.Pending;
 import dev.confab.model.VersionedValue;
@@ -96,6 +97,8 @@ final class FlagSwitchOperation {
         List<Stored> found = Stream.concat(stored(layers), stored(higherLayers)).toList();
         if (found.isEmpty() && candidates(layers).findAny().isEmpty() && !isRead()) {
             throw flag.unknown();
+        } else if (!isKnownNamespace()) {
+            throw flag.unknownNamespace();
         } else if (!found.isEmpty() && !mayBeBoolean(found)) {
             throw flag.notBoolean();
         }
@@ -159,6 +162,25 @@ final class FlagSwitchOperation {
                         ScheduledKeys.in(state, layer).map(ScheduledKeys.Edit::key),
                         state.namespace(SystemNamespaces.expiry(layer)).keys().stream())
                 .flatMap(keys -> keys);
+    }
+
+    /** A mistyped namespace inherits the flag too, but a write there reaches nobody. */
+    private boolean isKnownNamespace() {
+        return state.hasHadKeys(namespace)
+                || !higherLayers.isEmpty()
+                || candidates.stream().anyMatch(one -> one.layer().equals(namespace))
+                || hasApplications()
+                || isRead();
+    }
+
+    private boolean hasApplications() {
+        Scope scope = call.maySeeReadersOf(namespace) ? Scope.OWN_AND_BELOW : Scope.OWN;
+        return !call.node()
+                .surveys()
+                .layers(namespace, scope)
+                .join()
+                .applications()
+                .isEmpty();
     }
 
     private boolean isRead() {
@@ -244,7 +266,7 @@ final class FlagSwitchOperation {
 
     private Stream<Stored> stored(List<String> names) {
         return names.stream()
-                .flatMap(layer -> state.namespace(layer).keys().stream()
+                .flatMap(layer -> state.namespace(layer).values().keys().stream()
                         .filter(this::isFlag)
                         .sorted()
                         .map(key -> new Stored(

@@ -40,6 +40,7 @@ public interface FlagMessages {
      * @param version that the key must still have
      * @param stored whether the text is the key's permanent value already
      * @param removes other spellings of the key
+     * @param expectedWarnings those that the write gets for the rules that it switches off; not worth showing
      */
     record SwitchWrite(
             String key,
@@ -47,6 +48,7 @@ public interface FlagMessages {
             String text,
             @Json.Flag boolean stored,
             List<String> removes,
+            List<String> expectedWarnings,
             Optional<String> remark) {}
 
     /**
