@@ -76,7 +76,7 @@ final class FaultyBalancer implements AutoCloseable {
         var http = (HttpURLConnection)
                 URI.create("http://" + node + exchange.getRequestURI()).toURL().openConnection();
         http.setRequestMethod(exchange.getRequestMethod());
-        for (String name : List.of("Authorization", "Accept", "Content-Type")) {
+        for (String name : List.of("Authorization", "Accept", "Content-Type", "Confab-Rollouts")) {
             exchange.getRequestHeaders()
                     .getOrDefault(name, List.of())
                     .forEach(value -> http.setRequestProperty(name, value));
