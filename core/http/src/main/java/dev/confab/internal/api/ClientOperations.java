@@ -83,6 +83,12 @@ final class ClientOperations {
                 found.all().stream().filter(KnownClient::isSilent).toList();
         List<String> notes = new ArrayList<>();
         addNotes(notes, living, client -> reasons(client).map(why -> why + "; rejected by these clients: "));
+        addNotes(
+                notes,
+                living,
+                client -> Stream.of(client.summary().problem())
+                        .filter(problem -> !problem.isEmpty())
+                        .map(problem -> problem + "; reported by these clients: "));
         addNotes(notes, silent, client -> Stream.of("these clients have stopped reporting, and may have old values: "));
 
         addNotes(

@@ -6,6 +6,7 @@ import dev.confab.access.Right;
 import dev.confab.history.Comparison;
 import dev.confab.internal.api.message.HiddenView;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.api.message.NodeMessages.HiddenKeysView;
 import dev.confab.internal.api.message.RolloutMessages.AbortedCandidates;
 import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
 import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
@@ -43,6 +44,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists, starts and steers rollouts. */
@@ -161,7 +163,10 @@ final class RolloutOperations {
         Map<String, Set<String>> keys = new TreeMap<>();
         candidates.forEach(
                 (namespace, changes) -> keys.put(namespace, changes.values().keySet()));
-        return HiddenView.warnings(HiddenKeyViews.of(call, keys).hiddenKeys()).stream()
+        HiddenKeysView hidden = HiddenKeyViews.of(call, keys);
+        return Stream.concat(
+                        HiddenView.warnings(hidden.hiddenKeys()).stream(),
+                        hidden.hiddenKeysUnreported().map(HiddenKeysView::unreportedWarning).stream())
                 .map(warning -> "warning: " + warning)
                 .toList();
     }

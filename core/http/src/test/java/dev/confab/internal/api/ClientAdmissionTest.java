@@ -149,6 +149,29 @@ final class ClientAdmissionTest {
             assertThat(admin.send("GET adoption" + hidden).text())
                     .contains("\"hiddenKeysUnreported\":[\"pod-1 (client)\"]");
             assertThat(admin.send("GET arrival" + hidden).text()).contains("too many keys");
+            assertThat(admin.send(
+                                    "POST rollouts {'namespaces':{'prod':{'values':{'size':2}}},'steps':[1],'paused':true}")
+                            .text())
+                    .contains("hides the change: pod-1 (client)");
+        }
+    }
+
+    @Test
+    void shouldNoteThatAClientCannotWriteItsCopy() throws IOException {
+        admit(LINE, "prod/orders");
+        ConfabOptions options = ConfabOptions.builder()
+                .node("pod-1")
+                .dataDirectory(Files.createFile(home.resolve("no-directory")))
+                .client(ClientOptions.of("http://127.0.0.1:" + orders.port(), "prod/orders")
+                        .tokenFile(home.resolve("orders.token")))
+                .build();
+
+        try (Confab pod = Confab.start(options).awaitReady(TestCluster.PATIENCE)) {
+            until(() -> pod.status().problem().orElse("").contains("cannot write"));
+            write("prod/orders/other");
+
+            until(() -> status().contains("reported by these clients: pod-1"));
+            assertThat(status()).contains("cannot write").containsIgnoringWhitespaces("\"problems\":[]");
         }
     }
 

@@ -182,7 +182,7 @@ final class ClientOperationsTest extends SharedCluster {
 
     private static ClientReport report(String name, RejectedRevision rejected, String... layers) {
         ClientSummary summary = new ClientSummary(
-                "", List.of(layers), List.of(rejected), List.of(), false, "", Optional.empty(), Optional.empty());
+                "", List.of(layers), List.of(rejected), List.of(), false, "", Optional.empty(), Optional.empty(), "");
         ByteBuffer noKeys = ByteBuffer.allocate(0);
         ClientReport goodbye = new ClientReport(
                         name.hashCode(), 1, PeerId.of(name), Token.NOWHERE, Token.NOWHERE, summary.encode(), noKeys)

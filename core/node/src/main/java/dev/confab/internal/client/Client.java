@@ -81,7 +81,8 @@ public final class Client extends Instance {
         boolean takesPart = settings.rollouts() == ClientSettings.Rollouts.CANDIDATES;
         this.trials = new ClientTrials(
                 options, reads, threads, file.filter(copy -> takesPart).map(ExcerptFile::trialsPath), System::nanoTime);
-        this.reporter = new Reporter(requests, reads, threads, trials, fetcher::areRolloutsOffered);
+        this.reporter =
+                new Reporter(requests, reads, threads, trials, fetcher::areRolloutsOffered, this::reportedProblem);
         this.health = new ClientHealth(
                 options, threads, local, readiness, poller, () -> diskFailure().isPresent());
         this.contact = new ContactProblem(name(), upstream.url(), poller, health, readiness);
@@ -233,6 +234,16 @@ public final class Client extends Instance {
                         trials.problem())
                 .flatMap(Optional::stream)
                 .reduce((first, next) -> first + "; " + next);
+    }
+
+    /** Without durations, so that like clients keep sharing one summary. */
+    private String reportedProblem() {
+        return threads.supervisor()
+                .problem()
+                .or(threads::blocked)
+                .map(any -> "a thread is stuck or has failed; see the client's log")
+                .or(this::diskFailure)
+                .orElse("");
     }
 
     private Optional<String> diskFailure() {

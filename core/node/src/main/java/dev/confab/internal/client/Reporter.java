@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,7 @@ final class Reporter {
     private final ClientSettings.Rollouts rollouts;
     private final ClientTrials trials;
     private final BooleanSupplier areRolloutsOffered;
+    private final Supplier<String> problem;
     private final RandomGenerator random = new SecureRandom();
     private final long id = random.nextLong();
     private Phase phase = Phase.IDLE;
@@ -94,13 +96,15 @@ final class Reporter {
             ReadPath reads,
             NodeThreads threads,
             ClientTrials trials,
-            BooleanSupplier areRolloutsOffered) {
+            BooleanSupplier areRolloutsOffered,
+            Supplier<String> problem) {
         this.options = requests.options();
         this.layers = requests.settings().layers();
         this.rollouts = requests.settings().rollouts();
         this.upstream = requests.upstream();
         this.trials = trials;
         this.areRolloutsOffered = areRolloutsOffered;
+        this.problem = problem;
         this.reads = reads;
         this.threads = threads;
     }
@@ -246,7 +250,7 @@ final class Reporter {
         Optional<Participation> participation = rollouts == ClientSettings.Rollouts.CANDIDATES
                 ? Optional.of(trials.participation(areRolloutsOffered.getAsBoolean()))
                 : Optional.empty();
-        return ClientSummary.of(reads, options.nodeMetadata(), layers, participation)
+        return ClientSummary.of(reads, options.nodeMetadata(), layers, participation, problem.get())
                 .encode();
     }
 

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param release empty for a client of 0.8.0; {@code unknown} if its classes were repackaged
  * @param sealKeys its private keys for its layers; absent for a client of 0.8.0, or if it has too many
  * @param participation absent unless it takes part in rollouts
+ * @param problem what is wrong with its threads or its disk; empty if nothing is, and for a client of 0.8.0
  */
 public record ClientSummary(
         String application,
@@ -31,14 +32,19 @@ public record ClientSummary(
         boolean runsExpressions,
         String release,
         Optional<List<Keyring.Held>> sealKeys,
-        Optional<Participation> participation) {
+        Optional<Participation> participation,
+        String problem) {
 
     private static final int RESTARTS_MAX = 50;
     private static final int SEAL_KEYS_MAX = 100;
 
     /** Not on the node loop. */
     public static ClientSummary of(
-            ReadPath reads, NodeMetadata metadata, List<String> layers, Optional<Participation> participation) {
+            ReadPath reads,
+            NodeMetadata metadata,
+            List<String> layers,
+            Optional<Participation> participation,
+            String problem) {
         return new ClientSummary(
                 metadata.labels().getOrDefault(Application.LABEL, ""),
                 layers,
@@ -47,7 +53,8 @@ public record ClientSummary(
                 reads.beans().runsExpressions(),
                 Objects.requireNonNullElse(ClientSummary.class.getPackage().getImplementationVersion(), "unknown"),
                 Optional.of(reads.keyring().onlyFor(layers).held()).filter(keys -> keys.size() <= SEAL_KEYS_MAX),
-                participation);
+                participation,
+                problem);
     }
 
     public ByteBuffer encode() {
@@ -68,7 +75,8 @@ public record ClientSummary(
                         (writer, key) -> writer.writeString(key.prefix()).writeString(key.keyId()))
                 .writeBoolean(participation.isPresent());
         participation.ifPresent(part -> part.write(summary));
-        return ByteBuffer.wrap(summary.toBytes());
+        return ByteBuffer.wrap(
+                summary.writeString(RejectedRevision.cut(problem)).toBytes());
     }
 
     @SuppressWarnings("ByteBufferBackingArray") // it wraps a whole array
@@ -94,7 +102,8 @@ public record ClientSummary(
                 reader.remaining() > 0 ? readSealKeys(reader, max) : Optional.empty(),
                 reader.remaining() > 0 && reader.readBoolean()
                         ? Optional.of(Participation.read(reader))
-                        : Optional.empty());
+                        : Optional.empty(),
+                reader.remaining() > 0 ? reader.readString(max) : "");
     }
 
     private static Optional<List<Keyring.Held>> readSealKeys(WireReader reader, int max) {

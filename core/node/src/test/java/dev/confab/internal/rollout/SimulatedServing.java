@@ -55,7 +55,7 @@ final class SimulatedServing {
         NodeReport sent = offersRollouts ? report : new NodeReport(0, false, report.role(), false, List.of(), Map.of());
         Participation part = new Participation(offersRollouts, client.nodeMetadata(), ByteBuffer.wrap(sent.encode()));
         ClientSummary summary = new ClientSummary(
-                "", List.of("app"), List.of(), List.of(), false, "", Optional.empty(), Optional.of(part));
+                "", List.of("app"), List.of(), List.of(), false, "", Optional.empty(), Optional.of(part), "");
         Held held = new Held(summary, client.state() == MemberState.LEFT ? Long.MAX_VALUE : ++counter, now);
         IntStream.range(0, hasBalancer ? NODES : 1)
                 .map(i -> (usualNodeOf(name) + i) % NODES)

@@ -79,13 +79,21 @@ final class AnswerMergerTest {
 
         assertThat(summary)
                 .isEqualTo(new ClientSummary(
-                        "web", List.of("global"), List.of(), List.of(), true, "", Optional.empty(), Optional.empty()));
+                        "web",
+                        List.of("global"),
+                        List.of(),
+                        List.of(),
+                        true,
+                        "",
+                        Optional.empty(),
+                        Optional.empty(),
+                        ""));
         assertThat(summary.encode().limit(released.length)).isEqualTo(ByteBuffer.wrap(released));
     }
 
     private static KnownClient client(String name, String release, Duration age) {
         ClientSummary summary = new ClientSummary(
-                "web", List.of("global"), List.of(), List.of(), false, release, Optional.empty(), Optional.empty());
+                "web", List.of("global"), List.of(), List.of(), false, release, Optional.empty(), Optional.empty(), "");
         return new KnownClient(name, "ann", age, Token.NOWHERE, Token.NOWHERE, summary, ClientKeys.NONE);
     }
 

@@ -131,7 +131,8 @@ final class ClientReportsTest {
                         false,
                         "",
                         Optional.empty(),
-                        Optional.empty())
+                        Optional.empty(),
+                        "")
                 .encode();
 
         assertThatThrownBy(() -> fill("ann", like.withParts(summary, like.keys())))
@@ -176,7 +177,8 @@ final class ClientReportsTest {
                 false,
                 "",
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                "");
 
         assertThat(ClientSummary.decode(summary.encode()).restarts()).isEmpty();
     }
@@ -208,7 +210,7 @@ final class ClientReportsTest {
     private static ClientReport report(String name, long id, long counter) {
         Token position = new Token(1, 1, 1, counter);
         ClientSummary summary = new ClientSummary(
-                "", List.of("prod", "global"), List.of(), List.of(), false, "", Optional.empty(), Optional.empty());
+                "", List.of("prod", "global"), List.of(), List.of(), false, "", Optional.empty(), Optional.empty(), "");
         return new ClientReport(
                 id, counter, PeerId.of(name), position, position, summary.encode(), ClientKeys.NONE.encode());
     }

@@ -26,7 +26,7 @@ public final class KnownClients {
                 Token.NOWHERE,
                 Token.NOWHERE,
                 new ClientSummary(
-                        "", List.of(layer), List.of(), List.of(), false, "", Optional.empty(), Optional.empty()),
+                        "", List.of(layer), List.of(), List.of(), false, "", Optional.empty(), Optional.empty(), ""),
                 ClientKeys.decode(ByteBuffer.wrap(keys)));
     }
 }

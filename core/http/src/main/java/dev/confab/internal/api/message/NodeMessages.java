@@ -55,9 +55,7 @@ public interface NodeMessages {
         /** Returns a sentence for each reason why clients could not be checked. */
         public List<String> uncheckedClients() {
             return Stream.of(
-                            hiddenKeysUnreported.map(names ->
-                                    "these clients have too many keys to say whether something hides the change: "
-                                            + NameList.of(names)),
+                            hiddenKeysUnreported.map(HiddenKeysView::unreportedWarning),
                             refusedClientsOf.map(NodeMessages::refusalWarning))
                     .flatMap(Optional::stream)
                     .toList();
@@ -110,7 +108,13 @@ public interface NodeMessages {
             List<HiddenView> hiddenKeys,
             List<String> hiddenKeysUnknown,
             Optional<List<String>> hiddenKeysUnreported,
-            Optional<List<HiddenView>> overSealed) {}
+            Optional<List<HiddenView>> overSealed) {
+
+        public static String unreportedWarning(List<String> clients) {
+            return "these clients have too many keys to say whether something hides the change: "
+                    + NameList.of(clients);
+        }
+    }
 
     record StatusView(
             long revision,
