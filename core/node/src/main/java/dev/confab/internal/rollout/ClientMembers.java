@@ -27,6 +27,7 @@ final class ClientMembers {
     private final Map<PeerId, ClientMember> clients = new HashMap<>();
     private final Set<PeerId> everAnswered = new HashSet<>();
     private final Set<PeerId> discovered = new HashSet<>();
+    private Map<PeerId, List<Participant>> reported = Map.of();
     private Set<PeerId> answered = Set.of();
     private List<String> silentNodes = List.of();
     private RolloutRecord rollout;
@@ -43,7 +44,7 @@ final class ClientMembers {
         rollout = latest;
         nowNanos = roundNanos;
         firstNanos = OptionalLong.of(firstNanos.orElse(nowNanos));
-        Map<PeerId, List<Participant>> reported = Participant.byAlias(found, rollout.namespaces(), access);
+        reported = Participant.byAlias(found, rollout.namespaces(), access);
         discovered.clear();
         reported.forEach(this::addIfNew);
         clients.forEach((alias, client) -> client.onReports(reported.getOrDefault(alias, List.of()), nowNanos));
@@ -137,7 +138,24 @@ final class ClientMembers {
         if (!silentNodes.isEmpty() && takingPart().findAny().isPresent()) {
             return Optional.of("these nodes do not pass on the reports of their clients: " + NameList.of(silentNodes));
         }
-        return uninformed().filter(alias -> !unread.isEmpty()).map(alias -> alias + " has not said what it reads");
+        return uninformed()
+                .filter(alias -> !unread.isEmpty())
+                .map(alias -> alias + " has not said what it reads")
+                .or(() -> cutOffReader(unread));
+    }
+
+    /** One that fell silent before the start counts until its report is forgotten, as it does without the option. */
+    private Optional<String> cutOffReader(BitSet unread) {
+        return reported.values().stream()
+                .map(runs -> runs.get(0))
+                .filter(one -> one.isOffered()
+                        && !one.knows(rollout.id())
+                        && !one.run().isGoodbye())
+                .filter(one -> one.client().isSilent() && one.reads(keys).intersects(unread))
+                .map(
+                        one -> one.alias()
+                                + " reads a key that nobody has tried, and has stopped reporting; resume when it is back, or in 5 minutes")
+                .findAny();
     }
 
     private Optional<PeerId> uninformed() {

@@ -117,8 +117,13 @@ record Participant(PeerId alias, ClientRun run, Clients.ServingNode via, NodeRep
 
     /** A client cannot be asked about a rollout that has not started, so this goes by the keys in its report. */
     NodeReport preview(RolloutKeys keys) {
-        BitSet read = keys.matching(name -> client().layers().contains(name) ? client().reads(name) : key -> false);
+        BitSet read = reads(keys);
         return asFollower(NodeReport.PREVIEW, keys, NodeReport.Finding.without(new KeyUse(read, read, new BitSet())));
+    }
+
+    /** Needs a survey with keys. */
+    BitSet reads(RolloutKeys keys) {
+        return keys.matching(name -> client().layers().contains(name) ? client().reads(name) : key -> false);
     }
 
     /** It needs no key for those of the namespaces that it does not get. */

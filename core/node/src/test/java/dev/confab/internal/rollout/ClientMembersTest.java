@@ -89,6 +89,26 @@ final class ClientMembersTest {
     }
 
     @Test
+    void shouldPassNoStepWhileTheOnlyReaderHasBeenCutOffSinceTheStart() {
+        SimulatedRollout mixed = new SimulatedRollout(1, 2, Audience.nodes(), Step.nodes(1));
+        mixed.usualUse = KeyUse.NONE;
+        mixed.use(Instances.CLIENTS);
+        PeerId reader = mixed.join("reader", Map.of());
+        mixed.uses.put(reader, SimulatedRollout.READS_BOTH);
+        mixed.silent.add(reader);
+
+        mixed.run(200);
+        assertThat(mixed.summary()).startsWith("paused, step 1").contains(reader + " reads", "stopped reporting");
+
+        mixed.silent.clear();
+        mixed.control(RolloutAction.RESUME);
+        mixed.run(10);
+        assertThat(mixed.holders()).contains(reader);
+        mixed.run(200);
+        assertThat(mixed.summary()).startsWith("promoted");
+    }
+
+    @Test
     void shouldNotReplaceAHolderOfWhichARestartedLeaderHasNoReportYet() {
         serving.hasBalancer = false;
         serving.gone.add(servingNode());
