@@ -238,7 +238,7 @@ final class BadNodeRuleTest {
                     "10.0.0." + (i + 1) + ":7602", machines.get(i).address());
         }
         Path file = Files.writeString(home.resolve("nginx.conf"), """
-                daemon off; master_process off; pid pid; error_log stderr;
+                daemon off; master_process off; user root; pid pid; error_log stderr;
                 events {}
                 http {
                   access_log off;

@@ -45,7 +45,7 @@ final class ReverseProxiesTest {
     void shouldFollowThroughNginxUnderAPath() throws IOException {
         Programs.assumeRuns("nginx", "-v");
         Path file = write("nginx.conf", """
-                daemon off; master_process off; pid HOME/pid; error_log stderr;
+                daemon off; master_process off; user root; pid HOME/pid; error_log stderr;
                 events {}
                 http {
                   access_log off;
