@@ -149,7 +149,7 @@ public record FlagSwitch(String namespace, String key, Optional<Own> own, List<S
     private Problem cannotSwitchOn(String why) {
         return refusal(
                 "on",
-                why + ". Set its rules, or roll back to earlier ones; see "
+                why + ". Set its rules, remove the key to inherit them, or roll back; see "
                         + ShellLine.of("confab history", namespace, key));
     }
 
