@@ -245,9 +245,11 @@ final class ClientStartTest {
         voter.map("prod").put("a", "2").join();
         IntStream.range(0, 3)
                 .forEach(i -> voter.map("global").put("lost", "" + i).join());
-        Confab client = cluster.start(cluster.client());
+        Confab client = cluster.start(cluster.client().liveWithin(Duration.ofSeconds(4)));
         Setting<Integer> setting = client.layered("prod").setting("a", Integer.class, 0);
         voter.close();
+        // In one JVM, the whole outage can fit into the pause between two polls.
+        await().until(() -> problem(client).contains("did not answer"));
         HttpApi elsewhere = HttpApi.on(FreePorts.address()).layersToken("orders", cluster.acceptedToken, "prod");
         try (Confab unseen = cluster.start(cluster.voter("older").httpApi(elsewhere))) {
             unseen.map("prod").put("a", "3").join();
