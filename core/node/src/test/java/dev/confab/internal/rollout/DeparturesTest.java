@@ -155,7 +155,8 @@ final class DeparturesTest {
         join(1_000);
         fleet.run(5);
 
-        assertThat(fleet.holders()).hasSizeBetween(51, 76);
+        // A hash of the names decides, and clients have other names.
+        assertThat(fleet.holders()).hasSizeBetween(51, instances == Instances.FOLLOWERS ? 70 : 76);
     }
 
     @Test
