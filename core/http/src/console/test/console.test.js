@@ -372,7 +372,7 @@ describe('the console', { timeout: 900_000 }, () => {
         await person.sees('large', 'Show more of 999 changes');
         await person.open('pending');
         await person.sees('Nothing is pending');
-        person.received = ''; // the recent changes come as whole commits
+        person.answers = []; // the recent changes come as whole commits
         for (const [ns, text] of [
             ['large', 'value 100'],
             ['many', 'many/0-100'],
@@ -382,7 +382,7 @@ describe('the console', { timeout: 900_000 }, () => {
             await person.page.waitForFunction((wanted) => document.body.textContent.includes(wanted), text);
             context.diagnostic(`the first screen of ${ns}: ${Date.now() - begin} ms`);
         }
-        assert.ok(person.received.length < 200_000);
+        assert.ok(person.received.length < 200_000, person.answers.map(({ url, body }) => `${body.length} ${url}`).join('\n'));
         assert.doesNotMatch(person.page.url(), /token/);
     });
 

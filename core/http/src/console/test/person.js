@@ -18,8 +18,8 @@ export class Person {
     /** Errors of scripts, and what the content security policy has blocked. */
     errors = [];
 
-    /** The addresses and bodies of all answers. */
-    received = '';
+    /** The browser hands over a body later than the page gets it, so each answer takes its place here before that. */
+    answers = [];
 
     static async at(browser, url) {
         const person = new Person();
@@ -28,11 +28,17 @@ export class Person {
         page.on('pageerror', (error) => person.errors.push(error.stack));
         page.on('console', (message) => message.text().includes('Content Security Policy') && person.errors.push(message.text()));
         page.on('response', async (response) => {
-            const body = response.url().includes('/v1/') ? await response.text().catch(() => '') : '';
-            person.received += response.url() + body;
+            const answer = { url: response.url(), body: '' };
+            person.answers.push(answer);
+            answer.body = answer.url.includes('/v1/') ? await response.text().catch(() => '') : '';
         });
         await page.goto(url);
         return person;
+    }
+
+    /** The addresses and bodies of all answers. */
+    get received() {
+        return this.answers.map(({ url, body }) => url + body).join('');
     }
 
     /** Returns when the earlier view is gone. */
