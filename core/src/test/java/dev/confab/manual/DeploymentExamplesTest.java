@@ -7,11 +7,13 @@ import dev.confab.ConfabOptions;
 import dev.confab.gossip.DnsDiscovery;
 import dev.confab.gossip.transport.Tls;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class DeploymentExamplesTest {
 
     private static Tls certificates() {
@@ -19,12 +21,12 @@ final class DeploymentExamplesTest {
         return tls;
     }
 
-    private static ConfabOptions inPod(Map<String, String> pod, Tls tls) {
+    private static ConfabOptions inPod(Tls tls) {
         ConfabOptions options = ConfabOptions.builder()
                 .cluster("shop")
-                .node(pod.get("POD_NAME"))
+                .node(System.getenv("POD_NAME"))
                 .listen("0.0.0.0:7600")
-                .advertise(pod.get("POD_IP") + ":7600")
+                .advertise(System.getenv("POD_IP") + ":7600")
                 .seeds(
                         "orders-0=orders-0.orders:7600",
                         "orders-1=orders-1.orders:7600",
@@ -57,18 +59,36 @@ final class DeploymentExamplesTest {
 
     @Test
     void shouldTakeTheOptionsOfAPod(@TempDir Path home) throws Exception {
-        Tls tls = selfSigned(home);
+        Path store = selfSigned(home);
+        Path log = home.resolve("pod.log");
+        ProcessBuilder pod = new ProcessBuilder(program("java"), Pod.class.getName(), store.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile());
+        pod.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        pod.environment().put("POD_NAME", "orders-0");
+        pod.environment().put("POD_IP", "10.1.2.3");
 
-        assertThat(inPod(Map.of("POD_NAME", "orders-0", "POD_IP", "10.1.2.3"), tls))
-                .isNotNull();
-        assertThat(inDeployment(tls)).isNotNull();
+        assertThat(pod.start().waitFor()).as("%s", Files.readString(log)).isZero();
+        assertThat(inDeployment(tls(store))).isNotNull();
     }
 
-    private static Tls selfSigned(Path home) throws IOException, InterruptedException {
+    /** Runs in a process of its own, because a test cannot set variables. */
+    static final class Pod {
+        private Pod() {}
+
+        public static void main(String[] arguments) {
+            assertThat(inPod(tls(Path.of(arguments[0])))).isNotNull();
+        }
+    }
+
+    private static String program(String name) {
+        return Path.of(System.getProperty("java.home"), "bin", name).toString();
+    }
+
+    private static Path selfSigned(Path home) throws IOException, InterruptedException {
         Path store = home.resolve("node.p12");
         Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                .toString(),
+                        program("keytool"),
                         "-genkeypair",
                         "-keyalg",
                         "EC",
@@ -82,6 +102,10 @@ final class DeploymentExamplesTest {
                 .redirectOutput(home.resolve("keytool.log").toFile())
                 .start();
         assertThat(keytool.waitFor()).isZero();
+        return store;
+    }
+
+    private static Tls tls(Path store) {
         char[] password = "changeit".toCharArray();
         return Tls.pkcs12(store, password, store, password);
     }

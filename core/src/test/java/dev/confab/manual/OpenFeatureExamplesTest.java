@@ -10,7 +10,6 @@ import dev.confab.ConfabOptions;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.http.HttpApi;
 import dev.confab.openfeature.ConfabProvider;
-import dev.confab.spring.OpenFeatureConfiguration;
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.MutableContext;
 import dev.openfeature.sdk.OpenFeatureAPI;
@@ -27,31 +26,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 
 @Tag("slow")
 final class OpenFeatureExamplesTest {
 
     private static final String RULES = "true if tier = beta; false";
-
-    @Configuration(proxyBeanMethods = false)
-    @Import(OpenFeatureConfiguration.class)
-    static class Features {
-
-        @Bean(destroyMethod = "shutdown")
-        OpenFeatureAPI openFeature(ConfabProvider provider) {
-            OpenFeatureAPI api = OpenFeatureAPI.createIsolated(); // one for each application context
-            api.setProviderAndWait(provider);
-            return api;
-        }
-
-        @Bean
-        Client features(OpenFeatureAPI api) {
-            return api.getClient();
-        }
-    }
 
     private static boolean evaluate(Confab confab, String userId) {
         OpenFeatureAPI api = OpenFeatureAPI.getInstance();
