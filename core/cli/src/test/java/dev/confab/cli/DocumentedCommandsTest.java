@@ -2,10 +2,12 @@ package dev.confab.cli;
 
 import static dev.confab.testing.GeneratedTable.code;
 import static dev.confab.testing.GeneratedTable.plain;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.testing.GeneratedTable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,14 +19,34 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 final class DocumentedCommandsTest {
 
+    private static final Path PAGE = Path.of("../../docs/reference/commands.md");
+    private static final List<String> WITHOUT_JSON = List.of("node", "agent", "help");
+
     @Test
     void shouldListEachCommandAsItsHelpDescribesIt() throws IOException {
-        Console console = new Console(InputStream.nullInputStream(), System.out, System.err, false);
         GeneratedTable table = new GeneratedTable("Command", "Description");
 
-        addSubcommands(table, CommandTree.of(new ConfabCommand(console, Map.of()), console, List.of()));
+        addSubcommands(table, commands());
 
-        table.assertCurrent(Path.of("../../docs/reference/commands.md"), "commands");
+        table.assertCurrent(PAGE, "commands");
+    }
+
+    @Test
+    void shouldHaveARowForTheJsonOfEachCommand() throws IOException {
+        String firstColumn = Files.readAllLines(PAGE).stream()
+                .dropWhile(line -> !line.equals("## JSON"))
+                .filter(line -> line.startsWith("| "))
+                .map(row -> row.substring(0, row.indexOf('|', 1)))
+                .collect(Collectors.joining());
+
+        assertThat(commands().getSubcommands().keySet())
+                .filteredOn(name -> !firstColumn.contains(code(name)) && !firstColumn.contains("`" + name + " "))
+                .containsExactlyInAnyOrderElementsOf(WITHOUT_JSON);
+    }
+
+    private static CommandLine commands() {
+        Console console = new Console(InputStream.nullInputStream(), System.out, System.err, false);
+        return CommandTree.of(new ConfabCommand(console, Map.of()), console, List.of());
     }
 
     private static void addSubcommands(GeneratedTable table, CommandLine parent) {

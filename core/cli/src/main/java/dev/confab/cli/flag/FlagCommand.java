@@ -26,7 +26,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = "Lists an application's feature flags, or says what a subject gets, and why.",
         subcommands = {FlagSetCommand.class, FlagOffCommand.class, FlagOnCommand.class},
-        footer = {"  confab flag prod/web", "  confab flag prod/web new-login --id u-17 --label tier=beta"})
+        footer = {
+            "  confab flag prod/web",
+            "  confab flag prod/web new-login --id u-17 --label tier=beta",
+            "",
+            "It shows neither secrets nor the candidates of rollouts. A flag's age is the time since its last change."
+        })
 public final class FlagCommand extends ClusterCommand {
 
     @Parameters(

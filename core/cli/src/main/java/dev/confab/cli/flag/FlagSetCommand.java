@@ -38,7 +38,9 @@ import picocli.CommandLine.Parameters;
         description = "Sets the rules of a flag as put does, unless they have a mistake.",
         footer = {
             "  confab flag set prod/web new-login \"true if tier = beta, staff; true for 10%%; false\"",
-            "  confab flag set prod/web new-login false --for 30m"
+            "  confab flag set prod/web new-login false --for 30m",
+            "",
+            "Exits with 2 if the rules have a mistake, and with 1 if they name a list that no layer has."
         })
 public final class FlagSetCommand extends ValueCommand {
 

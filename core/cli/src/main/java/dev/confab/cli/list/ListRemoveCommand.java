@@ -28,7 +28,7 @@ final class ListRemoveCommand extends NamespaceWriteCommand {
     @Option(names = "--item", paramLabel = "INDEX", description = "Only that item, from 0; the later ones move up.")
     private @Nullable Integer item;
 
-    @Option(names = "--at", paramLabel = "TIME", description = "Remove the list at that time.")
+    @Option(names = "--at", paramLabel = "TIME", description = "Remove the list as it is at that time.")
     private @Nullable String effectiveAt;
 
     @Mixin

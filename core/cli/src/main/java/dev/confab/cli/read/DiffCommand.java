@@ -30,7 +30,10 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  confab diff prod/acme/orders \"1h ago\"",
             "  confab diff staging/acme/orders --with prod/acme/orders",
-            "  confab diff staging --with prod --below"
+            "  confab diff staging --with prod --below",
+            "",
+            "In a text of several lines, \\r at the end of a line means CRLF. If over about 3,000 lines differ,",
+            "everything from the first of them to the last is shown as replaced."
         })
 public final class DiffCommand extends ClusterCommand {
 

@@ -38,7 +38,8 @@ import picocli.CommandLine.Parameters;
             "  confab explain prod/acme/orders checkout.timeout",
             "",
             "It asks the running applications for their layers. If none answers, or they differ, it assumes",
-            "prod/acme/orders, prod/acme, prod and global. What a process overrides itself is not shown."
+            "prod/acme/orders, prod/acme, prod and global. What a process overrides itself is not shown.",
+            "Neither are the candidates of rollouts."
         })
 public final class ExplainCommand extends ClusterCommand {
 

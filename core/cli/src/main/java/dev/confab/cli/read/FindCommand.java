@@ -25,7 +25,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = "Searches the keys and values of all namespaces. Exits with 1 if nothing matches.",
-        footer = "  confab find db-old.example.com --in prod")
+        footer = {
+            "  confab find db-old.example.com --in prod",
+            "",
+            "It sees only present, stable values, and nothing that a process overrides."
+        })
 public final class FindCommand extends ClusterCommand {
 
     @Parameters(

@@ -32,7 +32,10 @@ import picocli.CommandLine.Parameters;
         description = "Prints a value. Without KEY, lists the keys; without NAMESPACE, the namespaces.",
         footer = {
             "  confab get prod/acme/orders checkout.timeout",
-            "  confab get prod/edge haproxy.cfg --raw > haproxy.cfg"
+            "  confab get prod/edge haproxy.cfg --raw > haproxy.cfg",
+            "",
+            "On a terminal, keys are in the application's order, and control characters are escaped without --raw.",
+            "With --json, or if input or output is redirected, keys are sorted."
         })
 public final class GetCommand extends ClusterCommand {
 

@@ -19,7 +19,9 @@ import picocli.CommandLine.Parameters;
         description = "Shows who changed what, when and why, newest first: a key, a namespace or all.",
         footer = {
             "  confab history prod/acme/orders checkout.timeout",
-            "  confab history --in prod --since \"365d ago\""
+            "  confab history --in prod --since \"365d ago\"",
+            "",
+            "--in shows a scheduled change when it takes effect, and a rollout when its candidates change."
         })
 public final class HistoryCommand extends ClusterCommand {
 

@@ -28,7 +28,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         description = {"Prints changes as they happen, one line per key.", "Warns if it loses the cluster."},
-        footer = "  confab watch prod/acme/orders")
+        footer = {
+            "  confab watch prod/acme/orders",
+            "",
+            "It may take a little over 20 s to notice that it has lost the cluster."
+        })
 public final class WatchCommand extends ClusterCommand {
 
     /** A node that has just joined is degraded until its view is confirmed, which is no loss. */

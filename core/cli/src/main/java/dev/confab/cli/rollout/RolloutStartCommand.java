@@ -30,7 +30,10 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  confab rollout start prod/acme/orders http.timeout=300ms --steps 1,10%%,50%% --observe 5m",
             "  confab rollout start prod/edge --file haproxy.cfg=new.cfg --raw --steps 1,50%%",
-            "  confab rollout start prod/acme/orders login.new=true --requests --label tier=beta --steps 100%% --paused"
+            "  confab rollout start prod/acme/orders login.new=true --requests --label tier=beta --steps 100%% --paused",
+            "",
+            "ps shows arguments, so give a secret with --file. If you run confab seal first, do so in a separate step,",
+            "so that its failure does not roll out an empty text."
         })
 public final class RolloutStartCommand extends NamespaceWriteCommand {
 

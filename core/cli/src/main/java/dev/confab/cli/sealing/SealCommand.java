@@ -30,7 +30,9 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  confab seal prod/acme/orders db.password",
             "  confab seal prod/acme/orders tls.key --file server.key --raw --public-key acme.pub",
-            "  confab seal prod/acme/orders --values secrets.yml --public-key acme.pub"
+            "  confab seal prod/acme/orders --values secrets.yml --public-key acme.pub",
+            "",
+            "--values keeps comments, so keep secrets out of them. With --raw, no line break follows the output."
         })
 public final class SealCommand extends ProgramCommand {
 

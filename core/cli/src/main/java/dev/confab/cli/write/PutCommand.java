@@ -15,7 +15,10 @@ import picocli.CommandLine.Parameters;
             "  confab put prod/acme/orders checkout.timeout 300ms --because OPS-77",
             "  confab put prod/acme/orders checkout.limit 0 --for 30m",
             "  confab put prod/acme/orders banner --file banner.txt",
-            "  confab put prod/edge haproxy.cfg --file haproxy.cfg --raw"
+            "  confab put prod/edge haproxy.cfg --file haproxy.cfg --raw",
+            "",
+            "Without --raw, --file also drops a byte order mark.",
+            "Readers resolve placeholders even in a value that was written with --raw; --escape prevents that."
         })
 public final class PutCommand extends ValueCommand {
 
