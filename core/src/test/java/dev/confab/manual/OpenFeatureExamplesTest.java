@@ -53,7 +53,7 @@ final class OpenFeatureExamplesTest {
 
     @Test
     void shouldEvaluateInSpring() {
-        SpringApplication application = new SpringApplication(Features.class);
+        SpringApplication application = new SpringApplication(FeatureConfiguration.class);
         application.setWebApplicationType(WebApplicationType.NONE);
 
         try (ConfigurableApplicationContext context =

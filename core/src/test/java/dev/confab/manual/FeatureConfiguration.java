@@ -10,7 +10,7 @@ import org.springframework.context.annotation.Import;
 
 @Configuration(proxyBeanMethods = false)
 @Import(OpenFeatureConfiguration.class)
-class Features {
+class FeatureConfiguration {
 
     @Bean(destroyMethod = "shutdown")
     OpenFeatureAPI openFeature(ConfabProvider provider) {
