@@ -1261,6 +1261,7 @@ components:
       vanished: {$ref: '#/components/schemas/Texts', description: They stopped answering within the last hour without leaving.},
       restarts: {$ref: '#/components/schemas/Restarts'},
       refusedClientsOf: {$ref: '#/components/schemas/Texts', description: The namespaces at or below the change whose clients were refused in the last 5 minutes.},
+      restartsUnreported: {$ref: '#/components/schemas/Texts', description: The clients of the change that may have more pending restarts than the 50 in their reports.},
       clients: {description: Those whose layers the revisions touch; absent if there are none., type: object, additionalProperties: false,
         required: [applied, rejecting, pending, silent, restarts], properties: {
         applied: {$ref: '#/components/schemas/Texts'}, rejecting: {$ref: '#/components/schemas/TextsByName', description: With the reason.},

@@ -10,6 +10,7 @@ import dev.confab.ConfabOptions;
 import dev.confab.LayeredMap;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.internal.local.BeanContainer;
+import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.replica.LayeredView;
@@ -21,6 +22,10 @@ import dev.confab.rollout.Step;
 import dev.confab.settings.Setting;
 import dev.confab.watch.Watch;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +35,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -120,7 +126,7 @@ final class CommandsWithClientsTest {
         Confab client = client("beans-1", "beans");
         ReadPath reads = NodeAccess.CONFAB.get().instance(client).reads();
         LayeredView view = reads.views().of(new Layers(List.of(), List.of("beans", "global")));
-        reads.beans().add(new NeedsRestart());
+        reads.beans().add(new NeedsRestart(List.of(new PendingRestart("beans", "port", "server"))));
         LayeredMap layers = client.layered("beans");
         layers.listen(Watch.namespace(), event -> {
             Failure failure = new Failure("pool", Set.of("url"), Set.of("url"), "it is required");
@@ -136,6 +142,24 @@ final class CommandsWithClientsTest {
         assertThat(port.err()).contains("beans-1 (client)", "restart");
         assertThat(removed.exitCode()).isEqualTo(1);
         assertThat(removed.err()).contains("beans-1 (client) rejects it: url", "it is required");
+    }
+
+    @Test
+    void shouldWarnOfAClientWithMorePendingRestartsThanFitIntoItsReport() throws Exception {
+        addRestarts(client("few-1", "restarts"), 49);
+        addRestarts(client("many-1", "restarts"), 51);
+
+        Ended put = shop.run("put", "restarts", "key50", "1", "--wait");
+        Ended unrelated = shop.run("put", "unrelated", "a", "1", "--wait");
+        Ended status = shop.run("status", "--check");
+
+        String warning = "these clients may need a restart for more keys than they can report: many-1";
+        assertThat(put.err()).contains("warning: " + warning);
+        assertThat(put.exitCode()).isZero();
+        assertThat(status.out()).contains("note: " + warning);
+        assertThat(status.exitCode()).isZero();
+        assertThat(get("uptake/restarts")).contains("\"many-1 (client) gave no answer, or only a part");
+        assertThat(unrelated.err() + get("uptake/unrelated")).doesNotContain("many-1");
     }
 
     @Test
@@ -286,6 +310,22 @@ final class CommandsWithClientsTest {
         return client.awaitReady(PATIENCE);
     }
 
+    private static void addRestarts(Confab client, int count) {
+        List<PendingRestart> restarts = IntStream.range(0, count)
+                .mapToObj(i -> new PendingRestart("restarts", "key" + i, "server"))
+                .toList();
+        NodeAccess.CONFAB.get().instance(client).reads().beans().add(new NeedsRestart(restarts));
+    }
+
+    private static String get(String route) throws Exception {
+        String token = Files.readString(Path.of(shop.urlEnvironment().get("CONFAB_TOKEN_FILE")));
+        URI uri = URI.create(shop.urlEnvironment().get("CONFAB_URL") + "/v1/" + route);
+        HttpRequest request = HttpRequest.newBuilder(uri)
+                .header("Authorization", "Bearer " + token.strip())
+                .build();
+        return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
+    }
+
     private static long put(String namespace, String key, String value) {
         return shop.map(namespace).put(key, value).join().revision();
     }
@@ -294,7 +334,7 @@ final class CommandsWithClientsTest {
         return shop.node().awaitApplied(revision, 1, PATIENCE).join();
     }
 
-    private static final class NeedsRestart implements BeanContainer {
+    private record NeedsRestart(List<PendingRestart> pendingRestarts) implements BeanContainer {
 
         @Override
         public boolean isStarted() {
@@ -304,11 +344,6 @@ final class CommandsWithClientsTest {
         @Override
         public Predicate<String> binds(String namespace) {
             return key -> true;
-        }
-
-        @Override
-        public List<PendingRestart> pendingRestarts() {
-            return List.of(new PendingRestart("beans", "port", "server"));
         }
     }
 }

@@ -65,6 +65,8 @@ final class AdoptionOperation {
                 hidden.overSealed(),
                 Optional.of(ClientOperations.refused(call, running.clients(), changed.keySet()))
                         .filter(all -> !all.isEmpty()),
+                Optional.of(ClientOperations.omittingRestarts(running.clients(), changed.keySet()))
+                        .filter(all -> !all.isEmpty()),
                 view(clients, restarts));
     }
 

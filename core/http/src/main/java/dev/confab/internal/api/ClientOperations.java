@@ -1,5 +1,6 @@
 package dev.confab.internal.api;
 
+import dev.confab.internal.api.message.NodeMessages;
 import dev.confab.internal.api.message.NodeMessages.ClientView;
 import dev.confab.internal.api.message.NodeMessages.ReportTaken;
 import dev.confab.internal.api.message.NodeMessages.RestartView;
@@ -74,6 +75,23 @@ final class ClientOperations {
                 .filter(usual -> !Collections.disjoint(usual, layers) && call.maySeeClientWith(usual))
                 .map(usual -> usual.get(0))
                 .toList();
+    }
+
+    /** The names of the clients that have one of those layers, and may have more pending restarts than they report. */
+    static List<String> omittingRestarts(Clients found, Collection<String> layers) {
+        return found.living().stream()
+                .filter(client -> client.summary().mayOmitRestarts() && !Collections.disjoint(client.layers(), layers))
+                .map(client -> client.name() + KnownClient.SUFFIX)
+                .toList();
+    }
+
+    /** Empty unless a client may have more pending restarts than it reports. */
+    static Optional<String> omittedRestartsNote(Clients found) {
+        List<String> names = found.living().stream()
+                .filter(client -> client.summary().mayOmitRestarts())
+                .map(KnownClient::name)
+                .toList();
+        return names.isEmpty() ? Optional.empty() : Optional.of(NodeMessages.moreRestartsWarning(names));
     }
 
     /** Notes, not problems: whoever has a token can send a report, and must not fail the cluster's check with it. */

@@ -13,6 +13,7 @@ import dev.confab.internal.node.Surveys;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.text.NameList;
 import dev.confab.internal.usage.Application;
+import dev.confab.internal.usage.Clients;
 import dev.confab.internal.usage.HidingSurvey;
 import dev.confab.internal.usage.RejectedRevision;
 import dev.confab.internal.usage.Rejections;
@@ -68,8 +69,10 @@ final class NamespaceUptake {
         hidden.forEach(view -> addKeys(view, Verdict.HIDDEN, "by the "));
         unchecked.addAll(rejections.join().missing());
         unchecked.addAll(call.confab().vanishedNodes());
-        List<String> refused = ClientOperations.refused(
-                call, rejections.join().clients(), List.of(values.namespaces().get(0)));
+        Clients clients = rejections.join().clients();
+        List<String> own = List.of(values.namespaces().get(0));
+        unchecked.addAll(ClientOperations.omittingRestarts(clients, own));
+        List<String> refused = ClientOperations.refused(call, clients, own);
         return new UptakeView(notes(refused), List.copyOf(rows));
     }
 

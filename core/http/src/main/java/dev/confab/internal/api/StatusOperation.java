@@ -75,6 +75,8 @@ final class StatusOperation {
             long living = nodes.stream().filter(node -> !node.state().isGone()).count();
             SecretNote.of(living, isCommand(self(call, status))).ifPresent(notes::add);
         }
+        // Before the notes on single keys, since the command line prints only the first notes.
+        ClientOperations.omittedRestartsNote(clients).ifPresent(notes::add);
         notes.addAll(views.notes(isProtected ? unprotected : List.of()));
         notes.addAll(ClientOperations.notes(clients));
         return new StatusView(

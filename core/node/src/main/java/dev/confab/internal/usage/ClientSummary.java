@@ -57,6 +57,11 @@ public record ClientSummary(
                 problem);
     }
 
+    /** Whether the list of pending restarts is full. A report does not say if it was cut. */
+    public boolean mayOmitRestarts() {
+        return restarts.size() == RESTARTS_MAX;
+    }
+
     public ByteBuffer encode() {
         WireWriter summary = WireWriter.create()
                 .writeString(application)

@@ -28,6 +28,10 @@ public interface NodeMessages {
                 + " were refused in the last minutes, and may have old values; see confab status";
     }
 
+    static String moreRestartsWarning(List<String> clients) {
+        return "these clients may need a restart for more keys than they can report: " + NameList.of(clients);
+    }
+
     record HeadView(
             String cluster,
             String node,
@@ -50,13 +54,15 @@ public interface NodeMessages {
             Optional<List<String>> hiddenKeysUnreported,
             Optional<List<HiddenView>> overSealed,
             Optional<List<String>> refusedClientsOf,
+            Optional<List<String>> restartsUnreported,
             Optional<ClientAdoptionView> clients) {
 
         /** Returns a sentence for each reason why clients could not be checked. */
         public List<String> uncheckedClients() {
             return Stream.of(
                             hiddenKeysUnreported.map(HiddenKeysView::unreportedWarning),
-                            refusedClientsOf.map(NodeMessages::refusalWarning))
+                            refusedClientsOf.map(NodeMessages::refusalWarning),
+                            restartsUnreported.map(NodeMessages::moreRestartsWarning))
                     .flatMap(Optional::stream)
                     .toList();
         }
@@ -78,6 +84,7 @@ public interface NodeMessages {
                     hiddenKeysUnreported,
                     overSealed,
                     refusedClientsOf,
+                    restartsUnreported,
                     Optional.empty());
         }
 
