@@ -20,17 +20,21 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 final class ClientExamplesTest {
 
-    private static void read(String url, Path tokenFile, Path authority, Path dataDirectory) {
+    /** Only compiled: the test has another URL and other files. */
+    static ConfabOptions inProduction() {
         ConfabOptions options = ConfabOptions.builder()
-                .client(ClientOptions.of(url, "prod/orders")
-                        .tokenFile(tokenFile)
-                        .authority(authority))
-                .dataDirectory(dataDirectory)
+                .client(ClientOptions.of("https://config.acme.example:7602", "prod/orders")
+                        .tokenFile(Path.of("/run/secrets/orders.token"))
+                        .authority(Path.of("/etc/confab/api.pem")))
+                .dataDirectory(Path.of("/var/lib/orders"))
                 .build();
+        return options;
+    }
 
+    private static void read(ConfabOptions options) {
         try (Confab confab = Confab.start(options).awaitReady(Duration.ofSeconds(30))) {
             Setting<Integer> size = confab.layered("prod", "orders").setting("pool.size", Integer.class, 4);
-            assertThat(size.get()).isEqualTo(16);
+            System.out.println("pool.size is " + size.get());
         }
     }
 
@@ -45,7 +49,14 @@ final class ClientExamplesTest {
                 Confab.start(ConfabOptions.builder().httpApi(api).build()).awaitReady(Duration.ofSeconds(30))) {
             node.map("prod/orders").put("pool.size", "16").join();
 
-            read("https://localhost:" + port, token, TestAuthority.authority(), home);
+            ConfabOptions options = ConfabOptions.builder()
+                    .client(ClientOptions.of("https://localhost:" + port, "prod/orders")
+                            .tokenFile(token)
+                            .authority(TestAuthority.authority()))
+                    .dataDirectory(home)
+                    .build();
+
+            assertThat(Printed.by(() -> read(options)).lines()).contains("pool.size is 16");
         }
     }
 }

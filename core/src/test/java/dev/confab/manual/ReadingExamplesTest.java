@@ -7,7 +7,6 @@ import dev.confab.ConfigMap;
 import dev.confab.LayeredMap;
 import dev.confab.Overrides;
 import dev.confab.model.ImportMode;
-import dev.confab.model.Token;
 import dev.confab.model.VersionedValue;
 import dev.confab.settings.Decoder;
 import dev.confab.settings.Decoders;
@@ -117,10 +116,9 @@ final class ReadingExamplesTest {
 
     @Test
     void shouldReadWhatAnotherProcessWrote() {
-        Token token = orders.put("limit", "6").join().token(); // the writer passes token.toString() in a header
+        String header = orders.put("limit", "6").join().token().toString(); // the writer sends this
 
-        String text = token.toString();
-        confab.awaitAtLeast(text, Duration.ofSeconds(2)).join(); // the receiver waits, then reads
+        confab.awaitAtLeast(header, Duration.ofSeconds(2)).join(); // the receiver waits, then reads
 
         assertThat(orders.get("limit")).contains("6");
     }

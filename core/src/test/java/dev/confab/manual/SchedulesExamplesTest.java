@@ -12,7 +12,10 @@ import org.junit.jupiter.api.Test;
 final class SchedulesExamplesTest {
 
     private static void schedule(Confab confab, ConfigMap orders) {
-        orders.as("alice").because("INC-1").put("checkout.limit", "0", Duration.ofMinutes(30)); // then the old value
+        orders.as("alice")
+                .because("INC-1")
+                .put("checkout.limit", "0", Duration.ofMinutes(30)) // then the old value
+                .join();
 
         confab.transaction()
                 .put("prod/acme/orders", "checkout.provider", "new")
