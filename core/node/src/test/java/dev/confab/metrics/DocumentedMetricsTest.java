@@ -39,7 +39,7 @@ final class DocumentedMetricsTest {
 
     @Test
     void shouldAlertOnlyOnMetricsThatThereAre() throws IOException {
-        assertThat(names(Files.readString(DOCS.resolve("guide/monitor.md"))))
+        assertThat(names(Files.readString(DOCS.resolve("alerts.yml"))))
                 .isNotEmpty()
                 .isSubsetOf(actualNames());
     }
