@@ -21,8 +21,8 @@ final class FleetReport {
     private static final Path HOME = Path.of("benchmarks");
     private static final String COMMAND = "java -Xmx8g -jar benchmarks/target/benchmarks.jar fleet";
     private static final String HEADER = """
-            | Nodes | Fleet | Commits | Hops to 50 / 99.9 / 100 % | ms to 50 / 99 / 99.9 / 100 % | Payloads a node | Busiest node: \
-            payloads | Messages a node and commit | Bytes a node and commit | Idle: messages, bytes a node and s |
+            | Nodes | Fleet | Commits | Hops to 50 / 99.9 / 100 % | ms to 50 / 99 / 99.9 / 100 % | Payloads per node | Busiest node: \
+            payloads | Messages per node and commit | Bytes per node and commit | Idle: messages, bytes per node and second |
             |---|---|---|---|---|---|---|---|---|---|
             """;
 
@@ -84,17 +84,19 @@ final class FleetReport {
 
                 %s writes this section and the plots.
 
-                Entries of %d bytes, latencies of 1 to 50 ms, evenly drawn, connections that keep their order. The membership is
-                given: one roster that all share; each node tells its head to a random one once a second, and gets one back.
+                A commit has %d bytes. Latencies are uniform between 1 and 50 ms, and connections deliver in order.
+                Membership is not simulated: all nodes share one member list. Once a second, each node exchanges its
+                head, the position of its last commit, with a random peer. That is the idle traffic.
 
                 - *Stable*: no faults.
-                - *5 %% dead*: they crash at once, nobody has noticed, one commit.
-                - *Faults*: 1 %% of all messages are lost, 1 %% of the nodes stand still at a time, for 5 s each, 10 %% an hour crash
-                  and as many come, which is noticed within 5 s.
+                - *5 %% dead*: these nodes crash just before the commit, and no other node has noticed yet.
+                - *Faults*: 1 %% of all messages are lost. At any time, 1 %% of the nodes are paused, for 5 s each.
+                  Each hour, 10 %% crash and as many join, which the others notice within 5 s.
 
-                Hops and times are the worst of the commits, the rest is their mean. Nodes count that are known to and ran for the
-                last two seconds; for one that stood still the time begins when it runs again. Hops count every message on
-                the way, heads and pulls too. Bytes are those of messages, without frames and TLS. Idle is what the heads cost.
+                Hops, times and the busiest node are the worst of a row's commits; the other figures are means.
+                A node is counted if it was a member at the commit, and ran for the last two seconds of the measurement.
+                For a paused node, the time starts when it resumes. Hops include exchanges of heads, and pulls.
+                A payload is one copy of the commit. Bytes exclude framing and TLS.
 
                 %s
                 %s

@@ -78,28 +78,24 @@ final class WholeReport {
                 """
                 ## Everything together
 
-                Each node runs all of gossip, with a member table of its own that it finds through three seeds.
+                Each node also runs the membership protocol, and finds the others through three seeds.
                 `%s%s` writes this section.
 
-                Latencies of 1 to 50 ms, evenly drawn, connections that keep their order, **1 %% of all messages lost** in all rows. All
-                nodes start at once. Bytes are what a node sends when nothing happens, with 100 a message for headers and seal. A crash
-                counts as known when every node that runs knows of it. Wrong verdicts: how often a node that had run for ten seconds
-                was held for dead by another, through all that follows.
+                The network is as above, but **1 %% of all messages are lost** in every row. All nodes start at once.
+                Idle bytes include 100 per message for headers and encryption. A crash is detected when every running
+                node knows of it. A false positive is a node that another declared dead although it had been running
+                for ten seconds; they are counted over the whole simulation.
 
-                | Nodes | All know all, s | Idle: messages, bytes a node and s | A crash is known to all after, s | Wrong verdicts |
+                | Nodes | Membership converges, s | Idle: messages, bytes per node and second | Crash detected, s | False positives |
                 |---|---|---|---|---|
                 %s
-                Entries of %d bytes, committed by the first node.
+                The first node makes commits of %d bytes. Nodes, times and payloads are counted as above.
 
-                - *Calm*: nothing happens but the loss.
-                - *5 %% just dead*: they crash at once, nobody has noticed, one commit.
-                - *Pauses and churn*: 1 %% of the nodes stand still at a time, for 5 s each, 10 %% an hour crash and as many come; that is
-                  noticed by the membership, as is all else.
+                - *Calm*: no faults except the lost messages.
+                - *5 %% just dead*: like *5 %% dead* above.
+                - *Pauses and churn*: like *Faults* above, but the membership protocol has to detect them.
 
-                Times and the busiest node are the worst of the commits, payloads a node their mean. Nodes count that were there at the commit and ran for the last two
-                seconds; for one that stood still the time begins when it runs again.
-
-                | Nodes | Fleet | Commits | ms to 50 / 99 / 99.9 / 100 %% | Payloads a node | Busiest node: payloads |
+                | Nodes | Fleet | Commits | ms to 50 / 99 / 99.9 / 100 %% | Payloads per node | Busiest node: payloads |
                 |---|---|---|---|---|---|
                 %s""",
                 COMMAND,
