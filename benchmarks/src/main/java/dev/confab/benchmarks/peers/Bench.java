@@ -1,41 +1,35 @@
 package dev.confab.benchmarks.peers;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import dev.confab.benchmarks.comparison.Table;
+import dev.confab.benchmarks.comparison.Turn;
+import dev.confab.benchmarks.comparison.Workspace;
+import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 
 /** What a group of rows measures with. Gives the contenders their turns, and goes on if one fails. Confined to the main thread. */
-record Bench(List<Group> groups, Size size, Workspace workspace, Table table) {
+record Bench(
+        List<Group> groups,
+        Size size,
+        Map<Contender, List<Path>> classPaths,
+        Workspace workspace,
+        Table<Contender> table) {
 
-    /** One contender's part of a measurement. */
-    @FunctionalInterface
-    interface Turn<T> {
-
-        void take(T subject) throws Exception;
+    Set<Contender> contenders() {
+        return classPaths.keySet();
     }
 
-    /** Gives the contender its turn, unless the group was not chosen or the contender has failed in it. Shows progress on standard error. */
+    /** Gives the contender its turn, unless the group was not chosen or the contender has failed in it. */
     void attempt(Group group, Contender contender, Turn<Contender> turn) throws InterruptedException {
-        if (!groups.contains(group) || table.hasFailed(group, contender)) {
-            return;
-        }
-        System.err.println(Instant.now().truncatedTo(ChronoUnit.SECONDS) + " " + group + ": " + contender);
-        try {
-            turn.take(contender);
-        } catch (InterruptedException e) {
-            throw e;
-        } catch (Exception e) {
-            String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
-            System.err.println("failed: " + reason);
-            table.fail(group, contender, reason);
+        if (groups.contains(group)) {
+            table.attempt(group, contender, turn);
         }
     }
 
     void once(Group group, Turn<Contender> turn) throws InterruptedException {
-        for (Contender contender : workspace.contenders()) {
+        for (Contender contender : contenders()) {
             attempt(group, contender, turn);
         }
     }
@@ -66,7 +60,7 @@ record Bench(List<Group> groups, Size size, Workspace workspace, Table table) {
     /** Adds three voters with 1,000 keys for each contender that has no cluster yet. */
     void startMissing(Group group, Map<Contender, Cluster> clusters) throws InterruptedException {
         Map<Contender, Cluster> missing = new EnumMap<>(Contender.class);
-        for (Contender contender : workspace.contenders()) {
+        for (Contender contender : contenders()) {
             if (groups.contains(group) && !clusters.containsKey(contender)) {
                 missing.put(contender, cluster(contender, Cluster.VOTERS));
             }
@@ -77,6 +71,6 @@ record Bench(List<Group> groups, Size size, Workspace workspace, Table table) {
 
     /** A cluster without TLS that is not started yet. */
     Cluster cluster(Contender contender, int voters) {
-        return new Cluster(workspace, contender, voters, List.of());
+        return new Cluster(this, contender, voters, List.of());
     }
 }

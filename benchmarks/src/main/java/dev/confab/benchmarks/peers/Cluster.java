@@ -1,10 +1,14 @@
 package dev.confab.benchmarks.peers;
 
 import dev.confab.benchmarks.Ports;
+import dev.confab.benchmarks.comparison.MemberProcess;
+import dev.confab.benchmarks.comparison.Workspace;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.LongStream;
 
 /** The processes of one contender's cluster. Confined to the main thread. */
@@ -19,6 +23,7 @@ final class Cluster implements AutoCloseable {
     private static final int LEADER_TRIES_MAX = 100;
 
     private final Workspace workspace;
+    private final List<Path> classPath;
     private final Contender contender;
     private final List<String> addresses;
     private final List<String> moreArguments;
@@ -31,8 +36,9 @@ final class Cluster implements AutoCloseable {
     private int nextValue = 1_000_000;
 
     /** The further arguments are empty, or the directory of the certificates. */
-    Cluster(Workspace workspace, Contender contender, int voters, List<String> moreArguments) {
-        this.workspace = workspace;
+    Cluster(Bench bench, Contender contender, int voters, List<String> moreArguments) {
+        this.workspace = bench.workspace();
+        this.classPath = Objects.requireNonNull(bench.classPaths().get(contender));
         this.contender = contender;
         this.addresses = Ports.freeAddresses(voters);
         this.moreArguments = moreArguments;
@@ -40,6 +46,10 @@ final class Cluster implements AutoCloseable {
 
     Contender contender() {
         return contender;
+    }
+
+    List<Path> classPath() {
+        return classPath;
     }
 
     /** Starts the voters, and waits until all are ready. Writes nothing. */
@@ -83,7 +93,7 @@ final class Cluster implements AutoCloseable {
         List<String> arguments = new ArrayList<>(List.of(jvmOptions));
         arguments.addAll(List.of(contender.mainClass(), address, seeds(), directory));
         arguments.addAll(moreArguments);
-        return workspace.start(workspace.classPath(contender), arguments);
+        return workspace.start(classPath, arguments);
     }
 
     /** The addresses of the voters, with commas. */

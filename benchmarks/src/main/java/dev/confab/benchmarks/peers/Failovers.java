@@ -1,5 +1,6 @@
 package dev.confab.benchmarks.peers;
 
+import dev.confab.benchmarks.comparison.MemberProcess;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

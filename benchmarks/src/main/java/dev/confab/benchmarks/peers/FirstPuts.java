@@ -1,5 +1,7 @@
 package dev.confab.benchmarks.peers;
 
+import dev.confab.benchmarks.comparison.Table;
+
 /** The first puts of a new cluster, in code that is hardly compiled: ten single ones, then two seconds at 100 a second. */
 final class FirstPuts {
 
@@ -9,7 +11,7 @@ final class FirstPuts {
 
     static void measure(Bench bench) throws InterruptedException {
         Size size = bench.size();
-        Table table = bench.table();
+        Table<Contender> table = bench.table();
         bench.eachRun(Group.FIRST, contender -> {
             try (Cluster cluster = bench.cluster(contender, Cluster.VOTERS)) {
                 cluster.start();

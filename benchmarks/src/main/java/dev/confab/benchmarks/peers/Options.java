@@ -1,8 +1,12 @@
 package dev.confab.benchmarks.peers;
 
+import static dev.confab.benchmarks.comparison.Arguments.choose;
+import static dev.confab.benchmarks.comparison.Arguments.number;
+import static dev.confab.benchmarks.comparison.Arguments.orAll;
+import static dev.confab.benchmarks.comparison.Arguments.value;
+
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -49,31 +53,5 @@ record Options(List<Group> groups, List<Contender> contenders, Map<Contender, Pa
             }
         }
         return new Options(orAll(groups, Group.values()), orAll(contenders, Contender.values()), jars, size);
-    }
-
-    private static String value(String option, Deque<String> words) {
-        if (words.isEmpty()) {
-            throw new IllegalArgumentException("expected a value after " + option);
-        }
-        return words.remove();
-    }
-
-    private static int number(String text) {
-        if (!text.matches("[1-9]\\d{0,2}") || Integer.parseInt(text) > 200) {
-            throw new IllegalArgumentException("expected a number from 1 to 200, found " + text);
-        }
-        return Integer.parseInt(text);
-    }
-
-    private static <T> boolean choose(String word, T[] all, Set<T> chosen) {
-        List<T> named = Arrays.stream(all)
-                .filter(each -> each.toString().equalsIgnoreCase(word))
-                .toList();
-        chosen.addAll(named);
-        return !named.isEmpty();
-    }
-
-    private static <T> List<T> orAll(Set<T> chosen, T[] all) {
-        return chosen.isEmpty() ? List.of(all) : List.copyOf(chosen);
     }
 }

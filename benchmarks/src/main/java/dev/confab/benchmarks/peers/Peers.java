@@ -1,11 +1,10 @@
 package dev.confab.benchmarks.peers;
 
 import dev.confab.benchmarks.Machine;
-import java.io.File;
-import java.io.IOException;
+import dev.confab.benchmarks.comparison.Installed;
+import dev.confab.benchmarks.comparison.Table;
+import dev.confab.benchmarks.comparison.Workspace;
 import java.io.PrintStream;
-import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,12 +36,14 @@ public final class Peers {
         }
         out.println("\n" + Machine.describe() + "\n\n" + legend(options.size()) + "\n");
         long startNanos = System.nanoTime();
-        Table table = new Table(List.copyOf(classPaths.keySet()), options.size().runs());
-        try (Workspace workspace = new Workspace(classPaths)) {
-            measure(new Bench(options.groups(), options.size(), workspace, table));
+        Table<Contender> table =
+                new Table<>(List.copyOf(classPaths.keySet()), options.size().runs());
+        try (Workspace workspace = new Workspace()) {
+            measure(new Bench(options.groups(), options.size(), classPaths, workspace, table));
         }
         long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
-        out.println(table.markdown(options.groups()) + "\n\nTook " + seconds + " s; load afterwards " + Machine.load());
+        out.println(table.markdown(Row.of(options.groups())) + "\n\nTook " + seconds + " s; load afterwards "
+                + Machine.load());
         return table.hasFailures() ? 1 : 0;
     }
 
@@ -102,10 +103,10 @@ public final class Peers {
         if (!Files.isDirectory(lib)) {
             throw new IllegalArgumentException("the peers are not built; run: " + BUILD_COMMAND);
         }
-        List<Path> jars = new ArrayList<>(jars(lib));
+        List<Path> jars = new ArrayList<>(Installed.jars(lib));
         if (confabJars.isPresent()) {
             jars.removeIf(Peers::isConfab);
-            jars.addAll(0, jars(confabJars.get()));
+            jars.addAll(0, Installed.jars(confabJars.get()));
         }
         return jars;
     }
@@ -115,30 +116,7 @@ public final class Peers {
     }
 
     static Path lib(Contender contender) {
-        return inProject("benchmarks/peers/" + contender.module() + "/target/lib");
-    }
-
-    /** Found from this class, which is in {@code benchmarks/target}, as a jar or a directory. */
-    static Path inProject(String path) {
-        try {
-            return Path.of(Peers.class
-                            .getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI())
-                    .resolveSibling("../../" + path)
-                    .normalize();
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    static List<Path> jars(Path folder) {
-        File[] jars = folder.toAbsolutePath().toFile().listFiles((directory, name) -> name.endsWith(".jar"));
-        if (jars == null || jars.length == 0) {
-            throw new IllegalArgumentException("expected a folder with jars, found none in " + folder);
-        }
-        return Stream.of(jars).map(File::toPath).sorted().toList();
+        return Installed.inProject("benchmarks/peers/" + contender.module() + "/target/lib");
     }
 
     private static String name(Path file) {
@@ -146,17 +124,6 @@ public final class Peers {
     }
 
     private static Optional<String> etcdVersion() {
-        try {
-            byte[] output = new ProcessBuilder("etcd", "--version")
-                    .start()
-                    .getInputStream()
-                    .readAllBytes();
-            return new String(output, StandardCharsets.UTF_8)
-                    .lines()
-                    .findFirst()
-                    .map(line -> line.replace(" Version:", ""));
-        } catch (IOException e) {
-            return Optional.empty();
-        }
+        return Installed.version("etcd", "--version").map(line -> line.replace(" Version:", ""));
     }
 }

@@ -1,5 +1,6 @@
 package dev.confab.benchmarks.peers;
 
+import dev.confab.benchmarks.comparison.MemberProcess;
 import java.util.Map;
 
 /** Reads of 1,000 keys beside a {@code ConcurrentHashMap}. The voters take turns, because the compiler's decisions vary between JVMs. */

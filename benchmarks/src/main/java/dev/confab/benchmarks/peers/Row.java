@@ -1,9 +1,12 @@
 package dev.confab.benchmarks.peers;
 
+import dev.confab.benchmarks.comparison.Table;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of the table, in their order. */
-enum Row {
+enum Row implements Table.Row<Contender> {
     JOIN(Group.START, "a new follower starts and reads 1,000 keys, s"),
     JOIN_SHARED(Group.START, "that start with class data sharing, s"),
     JOIN_TLS(Group.START, "that start with TLS, s"),
@@ -44,17 +47,27 @@ enum Row {
         this.what = what;
     }
 
-    Group group() {
+    static List<Row> of(List<Group> groups) {
+        return Stream.of(values()).filter(row -> groups.contains(row.group)).toList();
+    }
+
+    @Override
+    public Group group() {
         return group;
     }
 
-    String what() {
+    @Override
+    public String what() {
         return what;
     }
 
-    /** Why that contender has no figure here, or what a reader must know about it. */
-    @Nullable
-    String footnote(Contender contender) {
+    @Override
+    public boolean isMeasuredOnce() {
+        return this == HEAP;
+    }
+
+    @Override
+    public @Nullable String footnote(Contender contender) {
         return switch (contender) {
             case BUILD, BASELINE ->
                 this == EARLY_PROPAGATION

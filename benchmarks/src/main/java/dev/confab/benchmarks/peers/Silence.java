@@ -1,6 +1,7 @@
 package dev.confab.benchmarks.peers;
 
 import dev.confab.benchmarks.Ports;
+import dev.confab.benchmarks.comparison.MemberProcess;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,9 @@
 package dev.confab.benchmarks.peers;
 
 import dev.confab.benchmarks.Ports;
+import dev.confab.benchmarks.comparison.Installed;
+import dev.confab.benchmarks.comparison.MemberProcess;
+import dev.confab.benchmarks.comparison.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +19,7 @@ final class SpringExample {
     private final List<Path> classPath;
 
     SpringExample(Workspace workspace) throws IOException {
-        Path jar = Peers.inProject("examples/spring/target/checkout.jar");
+        Path jar = Installed.inProject("examples/spring/target/checkout.jar");
         if (!Files.exists(jar)) {
             throw new IllegalStateException("the Spring example is not built; run: " + Peers.BUILD_COMMAND);
         }
@@ -57,9 +60,7 @@ final class SpringExample {
     }
 
     private List<Path> jarsOf(Cluster cluster) {
-        return workspace.classPath(cluster.contender()).stream()
-                .filter(Peers::isConfab)
-                .toList();
+        return cluster.classPath().stream().filter(Peers::isConfab).toList();
     }
 
     private List<String> joining(Cluster cluster, Path certificates) {

@@ -1,5 +1,6 @@
 package dev.confab.benchmarks.peers;
 
+import dev.confab.benchmarks.comparison.Installed;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -46,7 +47,7 @@ public record SpringFiles(Path home) {
     }
 
     public List<Path> all() {
-        return Stream.concat(Stream.of(home.resolve("application.jar")), Peers.jars(home.resolve("lib")).stream())
+        return Stream.concat(Stream.of(home.resolve("application.jar")), Installed.jars(home.resolve("lib")).stream())
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package dev.confab.benchmarks.peers;
 
 import dev.confab.benchmarks.Ports;
 import dev.confab.benchmarks.SelfSigned;
+import dev.confab.benchmarks.comparison.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,13 +51,13 @@ final class Starts {
 
     private static Map<Contender, Cluster> startWithTls(Bench bench, Group group) throws InterruptedException {
         Map<Contender, Cluster> clusters = new EnumMap<>(Contender.class);
-        for (Contender each : bench.workspace().contenders().stream()
+        for (Contender each : bench.contenders().stream()
                 .filter(one -> one.isConfab() || (one == Contender.ETCD && group == Group.START))
                 .toList()) {
             bench.attempt(group, each, contender -> {
                 List<String> certificates =
                         List.of(certificates(bench.workspace()).toString());
-                clusters.put(contender, new Cluster(bench.workspace(), contender, Cluster.VOTERS, certificates));
+                clusters.put(contender, new Cluster(bench, contender, Cluster.VOTERS, certificates));
             });
         }
         bench.once(group, clusters, cluster -> {

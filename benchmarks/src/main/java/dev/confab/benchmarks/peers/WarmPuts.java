@@ -1,6 +1,8 @@
 package dev.confab.benchmarks.peers;
 
 import dev.confab.benchmarks.Ports;
+import dev.confab.benchmarks.comparison.MemberProcess;
+import dev.confab.benchmarks.comparison.Table;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +19,7 @@ final class WarmPuts {
     private static final int BURST = 25;
 
     private final Size size;
-    private final Table table;
+    private final Table<Contender> table;
 
     private WarmPuts(Bench bench) {
         this.size = bench.size();

@@ -3,6 +3,7 @@ package dev.confab.benchmarks.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.confab.benchmarks.comparison.Table;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +33,7 @@ final class PeersTest {
 
     @Test
     void shouldShowMediansAndFailuresInTheirCells() {
-        Table table = new Table(List.of(Contender.BUILD, Contender.BASELINE, Contender.ETCD), 3);
+        Table<Contender> table = new Table<>(List.of(Contender.BUILD, Contender.BASELINE, Contender.ETCD), 3);
         for (double millis : new double[] {30, 20, 70}) {
             table.add(Row.FIRST_PUT, Contender.BUILD, millis);
             table.add(Row.FIRST_PUT, Contender.BASELINE, 60);
@@ -41,7 +42,7 @@ final class PeersTest {
         table.add(Row.FIRST_PUT, Contender.ETCD, 1);
         table.fail(Group.FIRST, Contender.ETCD, "no\nleader");
 
-        assertThat(table.markdown(List.of(Group.FIRST)))
+        assertThat(table.markdown(Row.of(List.of(Group.FIRST))))
                 .contains("| 30.0 (20.0-70.0) | 60.0 (60.0-60.0) | failed: no leader [^1] |\n")
                 .contains("| 5.00 (5.00-5.00) | - | failed: no leader [^1] |\n");
     }

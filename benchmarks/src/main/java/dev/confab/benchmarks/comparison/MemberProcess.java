@@ -1,4 +1,4 @@
-package dev.confab.benchmarks.peers;
+package dev.confab.benchmarks.comparison;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,10 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The JVM of one member, with the server that it may have started. Speaks the lines of {@code member.Commands}. Confined to the main
+ * One process, with those that it has started. Speaks the lines of {@code member.Commands}. Confined to the main
  * thread, except for {@link #kill}.
  */
-final class MemberProcess {
+public final class MemberProcess {
 
     /** Longer than the slowest failover. */
     private static final Duration ANSWER_MAX = Duration.ofSeconds(90);
@@ -61,21 +61,21 @@ final class MemberProcess {
         answers.add("! the process ended: " + lastLine);
     }
 
-    long[] ask(String command) throws InterruptedException {
+    public long[] ask(String command) throws InterruptedException {
         send(command);
         return answer();
     }
 
-    void send(String command) {
+    public void send(String command) {
         lastCommand = command;
         commands.println(command);
     }
 
-    boolean hasAnswer() {
+    public boolean hasAnswer() {
         return !answers.isEmpty();
     }
 
-    long[] answer() throws InterruptedException {
+    public long[] answer() throws InterruptedException {
         String line = answers.poll(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS);
         if (line == null) {
             throw new IllegalStateException("no answer to `" + lastCommand + "` in " + ANSWER_MAX.toSeconds() + " s");
@@ -93,7 +93,7 @@ final class MemberProcess {
      * How many cores the threads that are alive now, and whose names count, have used on average, as the scheduler counts it. The total of a process comes in
      * steps of 10 ms, too coarse for a silent one.
      */
-    double coresSinceLastCall(Predicate<String> counts) throws IOException {
+    public double coresSinceLastCall(Predicate<String> counts) throws IOException {
         long sum = 0;
         for (ProcessHandle each : family()) {
             try (Stream<Path> threads = Files.list(Path.of("/proc/" + each.pid() + "/task"))) {
@@ -122,8 +122,13 @@ final class MemberProcess {
         }
     }
 
+    /** The processor time since the launch, in steps of 10 ms; zero after the end. */
+    public Duration processorTime() {
+        return process.isAlive() ? process.info().totalCpuDuration().orElse(Duration.ZERO) : Duration.ZERO;
+    }
+
     /** Sends {@code TERM}, {@code KILL} or {@code STOP}, and returns the time right after. */
-    long signal(String name) throws IOException, InterruptedException {
+    public long signal(String name) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("kill", "-" + name));
         family().forEach(each -> command.add(Long.toString(each.pid())));
         if (new ProcessBuilder(command).start().waitFor() != 0) {
@@ -138,25 +143,25 @@ final class MemberProcess {
     }
 
     /** Leaves the cluster gracefully, and ends. */
-    void leave() throws InterruptedException {
+    public void leave() throws InterruptedException {
         ask("close");
         kill();
     }
 
     /** Leaves the cluster gracefully, and waits until the JVM has ended by itself. */
-    void exit() throws InterruptedException {
+    public void exit() throws InterruptedException {
         ask("close");
         commands.close();
         awaitExit();
     }
 
-    void awaitExit() throws InterruptedException {
+    public void awaitExit() throws InterruptedException {
         if (!process.waitFor(ANSWER_MAX.toSeconds(), TimeUnit.SECONDS)) {
             throw new IllegalStateException("no exit in " + ANSWER_MAX.toSeconds() + " s");
         }
     }
 
-    void kill() {
+    public void kill() {
         if (process.isAlive()) {
             family().forEach(ProcessHandle::destroyForcibly);
             process.onExit().join();
