@@ -23,6 +23,7 @@
     <module>infinispan</module>
     <module>etcd</module>
     <module>flags</module>
+    <module>spring</module>
   </modules>
 
   <properties>
@@ -69,4 +70,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- With the profile peers: the libraries and servers that `benchmarks.jar rivals` runs. -->
+      <id>rivals</id>
+      <modules>
+        <module>../rivals</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

@@ -1,6 +1,7 @@
 package dev.confab.benchmarks;
 
 import dev.confab.benchmarks.peers.Peers;
+import dev.confab.benchmarks.rivals.Rivals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +16,7 @@ import java.util.Map;
  * <pre>java -jar benchmarks/target/benchmarks.jar [--quick] all | names as in {@link #harnesses}</pre>
  *
  * The fleet is simulated, in virtual time, and has a report of its own: see {@link FleetReport} and
- * {@link WholeReport}. So has the comparison with other products: see {@link Peers}.
+ * {@link WholeReport}. So have the comparisons with other products: see {@link Peers} and {@link Rivals}.
  */
 public final class Main {
 
@@ -65,6 +66,9 @@ public final class Main {
     private static void measure(List<String> names) throws Exception {
         if (names.remove("peers")) {
             System.exit(Peers.run(names, System.out));
+        }
+        if (names.remove("rivals")) {
+            System.exit(Rivals.run(names, System.out));
         }
         Scale scale = names.remove("--quick") ? Scale.QUICK : Scale.FULL;
         Map<String, Harness> all = harnesses();

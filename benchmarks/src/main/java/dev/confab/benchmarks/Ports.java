@@ -35,6 +35,10 @@ public final class Ports {
         return Stream.generate(Ports::freeAddress).limit(count).toList();
     }
 
+    public static int of(String address) {
+        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
+    }
+
     private static boolean isFree(int port) {
         try {
             new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();

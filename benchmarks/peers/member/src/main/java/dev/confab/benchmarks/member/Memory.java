@@ -8,7 +8,7 @@ import javax.management.JMException;
 import javax.management.ObjectName;
 
 /** What this JVM allocates and keeps. Confined to the main thread. */
-final class Memory {
+public final class Memory {
 
     private final Map<Long, Long> allocatedByThread = new HashMap<>();
 
@@ -25,7 +25,7 @@ final class Memory {
     }
 
     /** The bytes of the objects that survive a full collection: the total that ends HotSpot's class histogram. */
-    static long liveHeap() throws JMException {
+    public static long liveHeap() throws JMException {
         Object histogram = ManagementFactory.getPlatformMBeanServer()
                 .invoke(
                         new ObjectName("com.sun.management:type=DiagnosticCommand"),

@@ -1,0 +1,40 @@
+package dev.confab.benchmarks.spring;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+/** The bean that all keys are bound to. It notes when it first got each size. Thread-safe. */
+@ConfigurationProperties("orders")
+public class Orders {
+
+    // Not static: products also bind trial copies, which must not count.
+    private final Map<Integer, CompletableFuture<Long>> arrivalsBySize = new ConcurrentHashMap<>();
+
+    private volatile int size;
+    private volatile Map<String, String> values = new LinkedHashMap<>();
+
+    public int getSize() {
+        return size;
+    }
+
+    public void setSize(int size) {
+        this.size = size;
+        arrival(size).complete(System.nanoTime());
+    }
+
+    public Map<String, String> getValues() {
+        return values;
+    }
+
+    public void setValues(Map<String, String> values) {
+        this.values = values;
+    }
+
+    /** Completes with the {@link System#nanoTime} at which this instance got that size. */
+    CompletableFuture<Long> arrival(int size) {
+        return arrivalsBySize.computeIfAbsent(size, key -> new CompletableFuture<>());
+    }
+}
