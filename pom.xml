@@ -47,6 +47,7 @@
     <caffeine.version>3.3.1</caffeine.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <guava.version>33.8.0-jre</guava.version>
+    <hikaricp.version>7.1.0</hikaricp.version>
     <jackson.version>3.3.1</jackson.version>
     <java-diff-utils.version>4.18</java-diff-utils.version>
     <json-schema.version>1.9.1</json-schema.version>
@@ -75,6 +76,7 @@
     <log4j.version>2.26.1</log4j.version>
     <logback.version>1.6.10</logback.version>
     <nullaway.version>0.14.4</nullaway.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <spring-framework.version>7.1.1</spring-framework.version>
     <tink.version>1.24.0</tink.version>
@@ -390,6 +392,11 @@
         <groupId>org.springframework</groupId>
         <artifactId>spring-test</artifactId>
         <version>${spring-framework.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.zaxxer</groupId>
+        <artifactId>HikariCP</artifactId>
+        <version>${hikaricp.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.openfeature</groupId>

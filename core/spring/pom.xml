@@ -58,6 +58,11 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>dev.openfeature</groupId>
       <artifactId>sdk</artifactId>
       <scope>provided</scope>
@@ -82,6 +87,18 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-jdbc</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>${postgresql.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -324,6 +341,7 @@
                     <classpathDependencyExclude>org.springframework:*</classpathDependencyExclude>
                     <classpathDependencyExclude>org.springframework.boot:*</classpathDependencyExclude>
                     <classpathDependencyExclude>io.micrometer:*</classpathDependencyExclude>
+                    <classpathDependencyExclude>com.zaxxer:*</classpathDependencyExclude>
                   </classpathDependencyExcludes>
                   <additionalClasspathDependencies>
                     <additionalClasspathDependency>
@@ -340,6 +358,17 @@
                     <additionalClasspathDependency>
                       <groupId>org.springframework.boot</groupId>
                       <artifactId>spring-boot-starter-cache</artifactId>
+                      <version>${older-spring-boot}</version>
+                      <exclusions>
+                        <exclusion>
+                          <groupId>org.springframework.boot</groupId>
+                          <artifactId>spring-boot-starter</artifactId>
+                        </exclusion>
+                      </exclusions>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-starter-jdbc</artifactId>
                       <version>${older-spring-boot}</version>
                       <exclusions>
                         <exclusion>

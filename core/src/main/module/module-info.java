@@ -17,6 +17,7 @@ module dev.confab {
     requires java.logging;
     requires jdk.unsupported;
     requires static com.nimbusds.jose.jwt;
+    requires static com.zaxxer.hikari;
     requires static dev.harrel.jsonschema;
     requires static dev.openfeature.sdk;
     requires static micrometer.core;
@@ -25,6 +26,7 @@ module dev.confab {
     requires static software.amazon.awssdk.services.s3;
     requires static tools.jackson.core;
     requires static java.desktop;
+    requires static java.sql;
     requires static spring.aop;
     requires static spring.beans;
     requires static spring.boot;
@@ -68,6 +70,10 @@ module dev.confab {
             spring.beans,
             spring.boot,
             spring.context,
+            spring.core;
+    opens dev.confab.internal.spring.pool to
+            spring.beans,
+            spring.boot,
             spring.core;
     opens dev.confab.internal.spring.rebind to
             spring.beans,

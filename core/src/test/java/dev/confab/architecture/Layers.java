@@ -59,7 +59,7 @@ public final class Layers {
             Set.of("client", "frontend"),
             Set.of("api", "options", "statuspage"),
             Set.of("framework", "servers", "spring.source"),
-            Set.of("quarkus", "spring.actuator", "spring.rebind"),
+            Set.of("quarkus", "spring.actuator", "spring.pool", "spring.rebind"),
             Set.of("spring.update"),
             Set.of("spring.start"));
 

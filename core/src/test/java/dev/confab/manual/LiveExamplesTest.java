@@ -13,8 +13,9 @@ final class LiveExamplesTest {
     @ConfigurationProperties("http")
     record HttpProperties(Duration timeout, int retries) {}
 
+    @SuppressWarnings("ClassCanBeStatic") // the manual shows it as a file of its own
     @Service
-    static class Checkout {
+    class Checkout {
 
         private final Live<HttpProperties> http;
 

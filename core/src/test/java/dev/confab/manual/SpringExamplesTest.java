@@ -29,10 +29,12 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.stereotype.Component;
 import org.springframework.test.context.TestContextManager;
 
 /** Runs tests of applications by hand: Spring's extension for JUnit needs version 6 of that. */
@@ -72,27 +74,30 @@ final class SpringExamplesTest {
         }
     }
 
-    @ConfigurationProperties("pool")
-    record Pool(@DefaultValue("1") int size) {}
+    @ConfigurationProperties("workers")
+    record WorkerProperties(@DefaultValue("1") int size) {}
+
+    @Component
+    record Resizer(ThreadPoolExecutor executor, Live<WorkerProperties> workers) {
+
+        @EventListener
+        void onChange(PropertiesChangedEvent event) {
+            if (event.hasChanged("workers")) {
+                executor.setMaximumPoolSize(workers.get().size());
+            }
+        }
+    }
 
     /** Acts on a change. */
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    @EnableConfigurationProperties(Pool.class)
+    @EnableConfigurationProperties(WorkerProperties.class)
+    @Import(Resizer.class)
     static class Workers {
 
-        final ThreadPoolExecutor executor = new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
-        final Live<Pool> pool;
-
-        Workers(Live<Pool> pool) {
-            this.pool = pool;
-        }
-
-        @EventListener
-        void onChange(PropertiesChangedEvent event) {
-            if (event.hasChanged("pool")) {
-                executor.setMaximumPoolSize(pool.get().size());
-            }
+        @Bean
+        ThreadPoolExecutor executor() {
+            return new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
         }
     }
 
@@ -136,10 +141,10 @@ final class SpringExamplesTest {
                 application.run("--confab.namespace=prod/acme/orders", "--confab.in-memory=true")) {
             context.getBean(Confab.class)
                     .map("prod/acme/orders")
-                    .put("pool.size", "8")
+                    .put("workers.size", "8")
                     .join();
 
-            await().until(() -> context.getBean(Workers.class).executor.getMaximumPoolSize() == 8);
+            await().until(() -> context.getBean(ThreadPoolExecutor.class).getMaximumPoolSize() == 8);
         }
     }
 

@@ -105,7 +105,7 @@ public final class OptionTable {
             Option.of("tokens.audience", String.class).is("What the claim aud of a token must be or contain."),
             Option.of("tokens.client-id", String.class)
                     .is(
-                            "For Amazon Cognito: accepts tokens without aud that have this client_id and token_use=access. All voters must run 0.5.0 or later."),
+                            "For Amazon Cognito: accepts tokens without aud that have this client_id and token_use=access."),
             Option.of("tokens.keys", String.class)
                     .is(
                             "The https:// address of the provider's JSON Web Key Set (jwks_uri), or a file with it. By default the issuer's discovery document names it."),
@@ -220,6 +220,10 @@ public final class OptionTable {
                     .forApplications()
                     .is(
                             "Whether Spring Boot sets up the log again with the stored logging.file.name, logging.file.path and the keys that the application's logging file asks for. Writers then choose the log's path."),
+            Option.of("configure-pool=false", Boolean.class)
+                    .forApplications()
+                    .is(
+                            "Whether Spring Boot's HikariCP pool follows changes of its user, password, maximum-pool-size and minimum-idle. A new login is tried on one connection first."),
             Option.of("in-memory", Boolean.class)
                     .forApplications()
                     .is(

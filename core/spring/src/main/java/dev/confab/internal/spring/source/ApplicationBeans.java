@@ -137,6 +137,10 @@ public final class ApplicationBeans implements BeanContainer {
                 .toList();
     }
 
+    SerialExecutor.Timer later(Duration delay, Runnable task) {
+        return node.later(delay, task);
+    }
+
     Executor retrying(Executor executor) {
         return node.reads().retrying(executor);
     }

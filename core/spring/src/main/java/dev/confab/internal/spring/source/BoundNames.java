@@ -22,6 +22,7 @@ import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.DefaultParameterNameDiscoverer;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -40,6 +41,12 @@ public final class BoundNames implements PropertyReader {
         this.annotation = annotation;
         this.prefix = ChangedProperties.nameOf(annotation.prefix());
         this.type = type;
+    }
+
+    /** Of a type that has the annotation itself. */
+    public static BoundNames of(Class<?> type) {
+        return new BoundNames(
+                MergedAnnotations.from(type).get(ConfigurationProperties.class).synthesize(), type);
     }
 
     public ConfigurationPropertyName prefix() {

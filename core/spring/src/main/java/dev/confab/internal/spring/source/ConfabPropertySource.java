@@ -1,6 +1,7 @@
 package dev.confab.internal.spring.source;
 
 import dev.confab.LayeredMap;
+import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.format.SpringKeys;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections.Failure;
@@ -9,6 +10,7 @@ import dev.confab.internal.text.Log;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -174,6 +176,11 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
     @Override
     public void onFailures(Object owner, List<Failure> failures) {
         beans.onFailures(owner, values(), failures);
+    }
+
+    @Override
+    public SerialExecutor.Timer later(Duration delay, Runnable task) {
+        return beans.later(delay, task);
     }
 
     @Override

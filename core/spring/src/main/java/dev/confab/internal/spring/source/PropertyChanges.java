@@ -1,6 +1,8 @@
 package dev.confab.internal.spring.source;
 
+import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.settings.BeanRejections.Failure;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -25,6 +27,11 @@ public interface PropertyChanges {
 
     /** Replaces what that owner does not take. It counts as rejected, and aborts the rollouts that brought it. */
     default void onFailures(Object owner, List<Failure> failures) {}
+
+    /** Runs a task after that time, if there is a node. It must not block or run code of the application. */
+    default SerialExecutor.Timer later(Duration delay, Runnable task) {
+        return () -> {};
+    }
 
     /** Wraps an executor so that the node retries the coalescing tasks on it after a shortage. */
     default Executor retrying(Executor executor) {

@@ -2,6 +2,7 @@ package dev.confab.internal.spring.start;
 
 import dev.confab.internal.options.OptionTable;
 import dev.confab.internal.spring.source.LogProperties;
+import dev.confab.internal.spring.update.PoolBean;
 import dev.confab.internal.text.ValueSyntax;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +32,7 @@ final class UnreadOptions {
                     InMemoryNodes.INITIAL_VALUES,
                     ValueSyntax.EXACT_VALUES,
                     LogProperties.OPTION,
+                    PoolBean.OPTION,
                     "confab.ready-within")
             .map(ConfigurationPropertyName::of)
             .toList();

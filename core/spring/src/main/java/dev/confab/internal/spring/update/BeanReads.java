@@ -38,7 +38,7 @@ final class BeanReads {
     BeanReads(Class<?> type, @Nullable Method factory) {
         this.type = type;
         this.isMadeByMethod = factory != null;
-        BoundNames ofFactory = factory == null ? null : boundNames(factory, type);
+        BoundNames ofFactory = factory == null ? null : boundNames(factory, boundType(factory, type));
         this.properties = ofFactory != null ? ofFactory : boundNames(type, type);
         if (!type.isRecord()) { // whose fields have the annotations of its constructor's parameters
             ReflectionUtils.doWithFields(
@@ -136,6 +136,11 @@ final class BeanReads {
     static boolean isInjected(Method method) {
         return !Modifier.isStatic(method.getModifiers())
                 && INJECTING.stream().anyMatch(name -> AnnotatedElementUtils.isAnnotated(method, name));
+    }
+
+    /** A post-processor may have wrapped the object that was bound, as tracing libraries do with a connection pool. */
+    private static Class<?> boundType(Method factory, Class<?> type) {
+        return factory.getReturnType().isAssignableFrom(type) ? type : factory.getReturnType();
     }
 
     private static @Nullable BoundNames boundNames(AnnotatedElement element, Class<?> type) {

@@ -55,6 +55,7 @@ final class ContextBeans {
             @Nullable Object singleton,
             @Nullable PropertiesDefinition definition,
             @Nullable LibraryBean library,
+            @Nullable PoolBean pool,
             List<UpdateRunner> updates,
             PropertySnapshot start) {}
 
@@ -214,6 +215,11 @@ final class ContextBeans {
         if (library == null && bound != null && (target == null || own.isMadeByMethod())) {
             targets.add(new PropertiesCheck(context, bound, own.isMadeByMethod()));
         }
+        PoolBean pool = null;
+        if (target != null && definition != null && PoolBean.isOne(beans, name)) {
+            pool = new PoolBean(definition, target, source, values);
+            targets.addAll(pool.updates());
+        }
         if (!own.points().isEmpty()) {
             targets.add(new ValueBean(reads, this::bringsCode, name, target, properties));
         }
@@ -228,7 +234,7 @@ final class ContextBeans {
                         : targets.stream())
                 .map(one -> new UpdateRunner(one, source, context.getClassLoader()))
                 .toList();
-        return new Bean(singleton, definition, library, updates, properties);
+        return new Bean(singleton, definition, library, pool, updates, properties);
     }
 
     private boolean bringsCode(String text) {

@@ -63,10 +63,14 @@ final class ContextRestarts {
         List<FixedValue> fixed = new ArrayList<>(declared);
         SingletonSupplier<CopiedValues> copies = SingletonSupplier.of(() -> new CopiedValues(beans, reads, now));
         copied.keySet().retainAll(known.keySet());
+        PoolBean pool = known.values().stream()
+                .flatMap(bean -> Stream.ofNullable(bean.pool()))
+                .findAny()
+                .orElse(null);
         known.forEach((name, bean) -> {
             if (bean.singleton() != null || isPrototypeOfASingleton(name)) {
                 addValues(name, bean, now, fixed);
-                addProperties(name, bean, fixed);
+                addProperties(name, bean, pool, fixed);
                 copied.computeIfAbsent(name, first -> copies.obtain().of(name))
                         .forEach(reader -> fixed.add(FixedValue.possibly(name, reader, bean.start())));
             }
@@ -88,7 +92,7 @@ final class ContextRestarts {
         own.annotations().forEach(value -> add.accept(value.toString(), value.expression()));
     }
 
-    private void addProperties(String name, ContextBeans.Bean bean, List<FixedValue> fixed) {
+    private void addProperties(String name, ContextBeans.Bean bean, @Nullable PoolBean pool, List<FixedValue> fixed) {
         BoundNames bound = reads.of(name).properties();
         if (bound == null) {
             return;
@@ -96,7 +100,9 @@ final class ContextRestarts {
         PropertiesDefinition definition = bean.definition();
         LibraryBean library = bean.library();
         PropertyReader keys = library == null ? bound : library.fixedKeys(bean.start());
-        if (bean.singleton() == null || isFixed(definition)) {
+        if (pool != null && pool.isConfiguredBy(name, bound)) {
+            fixed.addAll(pool.fixedPartsOf(new FixedValue(bound.toString(), keys, bean.start())));
+        } else if (bean.singleton() == null || isFixed(definition)) {
             fixed.add(new FixedValue(bound.toString(), keys, bean.start()));
         } else if (library != null) {
             fixed.add(FixedValue.possibly(bound.toString(), keys, bean.start()));

@@ -1,7 +1,9 @@
 package dev.confab.internal.spring.update;
 
 import dev.confab.internal.spring.source.ChangedProperties;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Something of the application that takes properties when they change. Its updates are called one at a time, on a thread of their own. */
@@ -28,6 +30,11 @@ interface Updatable {
     /** What it has not applied after an update that returned false; empty if it cannot say. */
     default List<Failure> failures() {
         return List.of();
+    }
+
+    /** When to repeat an update that returned false; empty if only another change can help. */
+    default Optional<Duration> retryAfter() {
+        return Optional.empty();
     }
 
     /** What it is, for logs and as the name of its thread. Two of one name are one and the same. */

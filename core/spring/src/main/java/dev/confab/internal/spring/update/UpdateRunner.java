@@ -2,12 +2,14 @@ package dev.confab.internal.spring.update;
 
 import dev.confab.internal.concurrent.CoalescingTask;
 import dev.confab.internal.concurrent.Retry;
+import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.settings.BeanRejections.Failure;
 import dev.confab.internal.spring.source.BindFailure;
 import dev.confab.internal.spring.source.ChangedProperties;
 import dev.confab.internal.spring.source.PropertyChanges;
 import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -43,6 +45,7 @@ public final class UpdateRunner {
     private @Nullable Update running; // stays if it is cut short
     private @Nullable Update waiting;
     private @Nullable ChangedProperties missed; // since the last update that took everything
+    private SerialExecutor.Timer retry = () -> {};
     private boolean isLate;
     private boolean isClosed;
 
@@ -117,6 +120,21 @@ public final class UpdateRunner {
     synchronized void close() {
         report(List.of());
         isClosed = true;
+        retry.cancel();
+    }
+
+    private synchronized void scheduleRetry(Duration pause) {
+        retry.cancel();
+        if (!isClosed) {
+            retry = changes.later(pause, this::retry);
+        }
+    }
+
+    private synchronized void retry() {
+        if (missed != null && !isClosed) {
+            enqueue(missed);
+            task.ask();
+        }
     }
 
     private synchronized Update enqueue(ChangedProperties changed) {
@@ -179,6 +197,7 @@ public final class UpdateRunner {
         try {
             isTaken = target.update(update.changed());
             failures = isTaken ? List::of : this::partialFailures;
+            target.retryAfter().ifPresent(this::scheduleRetry);
         } catch (Throwable e) { // an Error too: the next change has to come through
             Retry.rethrowShortage(e);
             String reason = BindFailure.reason(e);

@@ -1,0 +1,82 @@
+package dev.confab.internal.spring.pool;
+
+import dev.confab.internal.spring.source.SpringLog;
+import dev.confab.internal.text.Log;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when a new login is tried, and gives it to the pool if it works. Confined to one update at a time. */
+public final class LoginRotation {
+
+    /** Before each retry. They are few, because failed logins can lock an account. */
+    private static final List<Duration> PAUSES =
+            List.of(Duration.ofSeconds(5), Duration.ofSeconds(20), Duration.ofSeconds(80));
+
+    private static final Log LOG = SpringLog.of(LoginRotation.class);
+
+    private final Pool pool;
+    private final LoginTrial trial;
+    private final LongSupplier nanoTime;
+    private @Nullable Failed failed;
+
+    private record Failed(Login login, int attempts, long atNanos, String cause) {
+
+        boolean isFinal() {
+            return attempts > PAUSES.size();
+        }
+
+        Duration untilRetry(long nowNanos) {
+            return Duration.ofNanos(Math.max(0, PAUSES.get(attempts - 1).toNanos() - (nowNanos - atNanos)));
+        }
+
+        String reason() {
+            return "the new login failed (" + cause + "), so the pool keeps the old one; "
+                    + (isFinal()
+                            ? "no retry is left: fix the account, then write the old pair and the new one again"
+                            : "write a working user and password in one commit, or fix the account before the next retry");
+        }
+    }
+
+    public LoginRotation(Pool pool, LoginTrial trial, LongSupplier nanoTime) {
+        this.pool = pool;
+        this.trial = trial;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Returns why the pool rejects that login. One with another URL is neither tried nor rejected: it is meant for another database. */
+    public Optional<String> follow(Login wanted) {
+        Failed before = failed != null && failed.login().equals(wanted) ? failed : null;
+        Login present = pool.login();
+        if (wanted.equals(present) || !wanted.url().equals(present.url()) || pool.isClosed()) {
+            failed = null;
+        } else if (wanted.user().isEmpty()) {
+            failed = null;
+            return Optional.of("expected a user, found none; set spring.datasource.username");
+        } else if (before == null) {
+            attempt(wanted, 1);
+        } else if (retryAfter().filter(Duration::isZero).isPresent()) {
+            attempt(wanted, before.attempts() + 1);
+        }
+        return Optional.ofNullable(failed).map(Failed::reason);
+    }
+
+    /** When {@link #follow} would try the rejected login again; empty if never. */
+    public Optional<Duration> retryAfter() {
+        return Optional.ofNullable(failed)
+                .filter(last -> !last.isFinal())
+                .map(last -> last.untilRetry(nanoTime.getAsLong()));
+    }
+
+    private void attempt(Login login, int number) {
+        failed = trial.run(login)
+                .map(cause -> new Failed(login, number, nanoTime.getAsLong(), cause))
+                .orElse(null);
+        if (failed == null) {
+            pool.switchTo(login);
+            LOG.info("the connection pool uses its new login");
+        }
+    }
+}

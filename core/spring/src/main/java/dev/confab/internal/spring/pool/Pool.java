@@ -1,0 +1,122 @@
+package dev.confab.internal.spring.pool;
+
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.HikariPoolMXBean;
+import com.zaxxer.hikari.util.Credentials;
+import com.zaxxer.hikari.util.DriverDataSource;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** A pool of HikariCP 5.1 or later, which need not have started. Thread-safe. */
+public final class Pool {
+
+    /** Drivers may prefer these to the pair that they are given, and then any pair would pass its trial. */
+    private static final Pattern CREDENTIALS_IN_URL = Pattern.compile("(?i)[?&;:(,](user|password)=");
+
+    private final HikariDataSource hikari;
+
+    private Pool(HikariDataSource hikari) {
+        this.hikari = hikari;
+    }
+
+    /** Returns null if a wrapper hides the pool. */
+    public static @Nullable Pool behind(Object bean) {
+        try {
+            HikariDataSource found = bean instanceof DataSource source ? source.unwrap(HikariDataSource.class) : null;
+            return found == null ? null : new Pool(found);
+        } catch (SQLException | RuntimeException e) {
+            return null;
+        }
+    }
+
+    public boolean isClosed() {
+        return hikari.isClosed();
+    }
+
+    public PoolSizes sizes() {
+        int maximum = hikari.getMaximumPoolSize(); // negative until it is set, or the pool starts
+        int minimum = hikari.getMinimumIdle();
+        return new PoolSizes(
+                maximum < 0 ? PoolSizes.DEFAULT_MAXIMUM : maximum, minimum < 0 ? Integer.MAX_VALUE : minimum);
+    }
+
+    public void resize(PoolSizes sizes) {
+        hikari.setMaximumPoolSize(sizes.maximumPoolSize());
+        hikari.setMinimumIdle(sizes.minimumIdle());
+    }
+
+    /** Renews the connections if there are too many. HikariCP would use them all until their lifetime ends. */
+    public void trim() {
+        HikariPoolMXBean running = hikari.getHikariPoolMXBean();
+        if (running != null && running.getTotalConnections() > hikari.getMaximumPoolSize()) {
+            running.softEvictConnections();
+        }
+    }
+
+    public Login login() {
+        return Login.of(hikari.getJdbcUrl(), hikari.getUsername(), hikari.getPassword());
+    }
+
+    /** Whether {@link #login} alone decides how it connects. */
+    public boolean usesItsLogin() {
+        return hikari.getDataSource() == null
+                && hikari.getDataSourceClassName() == null
+                && !hasCredentialsProvider()
+                && !login().user().isEmpty()
+                && !CREDENTIALS_IN_URL.matcher(login().url()).find();
+    }
+
+    /** New connections use that pair. Those of another user are closed as soon as they are idle. */
+    public void switchTo(Login login) {
+        boolean isOtherUser = !login.user().equals(hikari.getUsername());
+        try {
+            hikari.setCredentials(Credentials.of(login.user(), login.password()));
+        } catch (NoClassDefFoundError | NoSuchMethodError e) {
+            // Before HikariCP 6. A login between these two lines fails, and the pool repeats it.
+            hikari.setUsername(login.user());
+            hikari.setPassword(login.password());
+        }
+        HikariPoolMXBean running = hikari.getHikariPoolMXBean();
+        if (running != null && isOtherUser) {
+            running.softEvictConnections();
+        } else {
+            trim();
+        }
+    }
+
+    /** Opens and closes a connection outside the pool, with those steps of the pool's setup that depend on the user's rights. May hang. */
+    void connect(Login login) throws SQLException {
+        DataSource driver = new DriverDataSource(
+                hikari.getJdbcUrl(), hikari.getDriverClassName(), hikari.getDataSourceProperties(), null, null);
+        try (Connection connection = driver.getConnection(login.user(), login.password())) {
+            if (hikari.getCatalog() != null) {
+                connection.setCatalog(hikari.getCatalog());
+            }
+            if (hikari.getSchema() != null) {
+                connection.setSchema(hikari.getSchema());
+            }
+            execute(connection, hikari.getConnectionInitSql());
+            execute(connection, hikari.getConnectionTestQuery());
+        }
+    }
+
+    private static void execute(Connection connection, @Nullable String sql) throws SQLException {
+        if (sql != null && !sql.isBlank()) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute(sql);
+            }
+        }
+    }
+
+    private boolean hasCredentialsProvider() {
+        try {
+            return hikari.getCredentialsProvider() != null;
+        } catch (NoSuchMethodError e) { // before HikariCP 7
+            return false;
+        }
+    }
+}
