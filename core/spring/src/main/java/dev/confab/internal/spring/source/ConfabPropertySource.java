@@ -1,7 +1,6 @@
 package dev.confab.internal.spring.source;
 
 import dev.confab.LayeredMap;
-import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.format.SpringKeys;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.settings.BeanRejections.Failure;
@@ -179,8 +178,8 @@ public final class ConfabPropertySource extends EnumerablePropertySource<Layered
     }
 
     @Override
-    public SerialExecutor.Timer later(Duration delay, Runnable task) {
-        return beans.later(delay, task);
+    public Runnable later(Duration delay, Runnable task) {
+        return beans.later(delay, task)::cancel;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.confab.internal.spring.source;
 
-import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.settings.BeanRejections.Failure;
 import java.time.Duration;
 import java.util.List;
@@ -28,8 +27,8 @@ public interface PropertyChanges {
     /** Replaces what that owner does not take. It counts as rejected, and aborts the rollouts that brought it. */
     default void onFailures(Object owner, List<Failure> failures) {}
 
-    /** Runs a task after that time, if there is a node. It must not block or run code of the application. */
-    default SerialExecutor.Timer later(Duration delay, Runnable task) {
+    /** Runs a task after that time, if there is a node. It must not block or run code of the application. Returns what cancels it. */
+    default Runnable later(Duration delay, Runnable task) {
         return () -> {};
     }
 

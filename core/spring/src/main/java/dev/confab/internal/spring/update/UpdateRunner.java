@@ -2,7 +2,6 @@ package dev.confab.internal.spring.update;
 
 import dev.confab.internal.concurrent.CoalescingTask;
 import dev.confab.internal.concurrent.Retry;
-import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.settings.BeanRejections.Failure;
 import dev.confab.internal.spring.source.BindFailure;
 import dev.confab.internal.spring.source.ChangedProperties;
@@ -45,7 +44,7 @@ public final class UpdateRunner {
     private @Nullable Update running; // stays if it is cut short
     private @Nullable Update waiting;
     private @Nullable ChangedProperties missed; // since the last update that took everything
-    private SerialExecutor.Timer retry = () -> {};
+    private Runnable cancelRetry = () -> {};
     private boolean isLate;
     private boolean isClosed;
 
@@ -120,13 +119,13 @@ public final class UpdateRunner {
     synchronized void close() {
         report(List.of());
         isClosed = true;
-        retry.cancel();
+        cancelRetry.run();
     }
 
     private synchronized void scheduleRetry(Duration pause) {
-        retry.cancel();
+        cancelRetry.run();
         if (!isClosed) {
-            retry = changes.later(pause, this::retry);
+            cancelRetry = changes.later(pause, this::retry);
         }
     }
 

@@ -1,0 +1,110 @@
+package dev.confab.internal.spring.pool;
+
+import static dev.confab.internal.spring.pool.FakeDatabase.passwordOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The pauses are in virtual time. */
+final class LoginRotationTest {
+
+    private final FakeDatabase database = FakeDatabase.open();
+    private final HikariDataSource hikari = new HikariDataSource();
+    private final Pool pool = Objects.requireNonNull(Pool.behind(hikari));
+    private final AtomicLong nanos = new AtomicLong();
+    private final LoginRotation rotation =
+            new LoginRotation(pool, new LoginTrial(pool, Duration.ofSeconds(30)), nanos::get);
+
+    LoginRotationTest() {
+        hikari.setJdbcUrl(FakeDatabase.URL);
+        pool.switchTo(login("blue"));
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        hikari.close();
+        database.close();
+    }
+
+    @Test
+    void shouldRetryThreeTimesWithGrowingPausesAndThenOnlyAfterAnotherPair() {
+        List<Integer> triedAt = new ArrayList<>();
+        for (int second = 0; second < 3_600; second++) {
+            nanos.set(TimeUnit.SECONDS.toNanos(second));
+            assertThat(rotation.follow(login("red"))).isPresent();
+            if (database.trials().size() > triedAt.size()) {
+                triedAt.add(second);
+            }
+        }
+        assertThat(triedAt).containsExactly(0, 5, 25, 105);
+        assertThat(rotation.retryAfter()).isEmpty();
+
+        database.allow("red", passwordOf("red"));
+        assertThat(rotation.follow(login("red")).orElseThrow()).contains("write the old pair and the new one again");
+        assertThat(rotation.follow(login("blue"))).isEmpty();
+        assertThat(rotation.follow(login("red"))).isEmpty();
+        assertThat(hikari.getUsername()).isEqualTo("red");
+    }
+
+    @Test
+    void shouldTryANewerPairAtOnceAndNotRetryTheEarlierOne() {
+        assertThat(rotation.follow(login("red"))).isPresent();
+        assertThat(rotation.retryAfter()).contains(Duration.ofSeconds(5));
+
+        assertThat(rotation.follow(login("green"))).isEmpty();
+
+        assertThat(rotation.retryAfter()).isEmpty();
+        assertThat(database.trials()).containsExactly("red", "green");
+        assertThat(database.sessions()).isEmpty();
+    }
+
+    @Test
+    void shouldEndTheRetriesIfTheUrlChangesOrThePoolCloses() {
+        assertThat(rotation.follow(login("red"))).isPresent();
+        assertThat(rotation.follow(new Login("jdbc:fake:other", "red", ""))).isEmpty();
+        assertThat(rotation.retryAfter()).isEmpty();
+
+        hikari.close();
+
+        assertThat(rotation.follow(login("red"))).isEmpty();
+        assertThat(database.trials()).hasSize(1);
+    }
+
+    @Test
+    void shouldRejectAUserWhoMayNotRunTheInitSql() {
+        hikari.setConnectionInitSql("set role blue");
+
+        assertThat(rotation.follow(login("green")).orElseThrow()).contains("SQLState 42501");
+        assertThat(hikari.getUsername()).isEqualTo("blue");
+        assertThat(database.sessions()).isEmpty();
+    }
+
+    @Test
+    void shouldLeaveOnlySoManyThreadsInADriverThatHangs() {
+        CompletableFuture<Void> answering = database.hang();
+        LoginTrial trial = new LoginTrial(pool, Duration.ofMillis(10));
+
+        await().until(() -> trial.run(login("green")).orElseThrow().contains("still hang")
+                && database.trials().size() >= LoginTrial.HANGING_MAX);
+        assertThat(database.trials()).hasSize(LoginTrial.HANGING_MAX);
+
+        answering.complete(null);
+        await().until(() -> trial.run(login("green")).isEmpty());
+        await().until(() -> database.sessions().isEmpty());
+    }
+
+    private static Login login(String user) {
+        return new Login(FakeDatabase.URL, user, passwordOf(user));
+    }
+}
