@@ -62,7 +62,8 @@ record PoolApplication(ConfigurableApplicationContext context) implements AutoCl
     static Class<?> jdbcClass(String name) {
         String newer = "org.springframework.boot.jdbc.autoconfigure." + name;
         return ClassUtils.resolveClassName(
-                ClassUtils.isPresent(newer, null) ? newer : "org.springframework.boot.autoconfigure.jdbc." + name, null);
+                ClassUtils.isPresent(newer, null) ? newer : "org.springframework.boot.autoconfigure.jdbc." + name,
+                null);
     }
 
     static Map<String, String> login(String user) {
@@ -71,7 +72,11 @@ record PoolApplication(ConfigurableApplicationContext context) implements AutoCl
 
     /** Makes these the only stored keys, and waits as {@code --wait} does. Returns the rejections as one text. */
     static String become(Confab writer, Map<String, String> values) {
-        long revision = writer.map(NAMESPACE).importValues(values, ImportMode.REPLACE).join().outcome().revision();
+        long revision = writer.map(NAMESPACE)
+                .importValues(values, ImportMode.REPLACE)
+                .join()
+                .outcome()
+                .revision();
         Adoption adoption = writer.awaitApplied(revision, 1, PATIENCE).join();
         String rejections = Stream.of(adoption, adoption.clients())
                 .flatMap(part -> part.rejecting().values().stream())

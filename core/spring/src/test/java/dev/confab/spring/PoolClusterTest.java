@@ -52,7 +52,8 @@ final class PoolClusterTest {
 
     PoolClusterTest(@TempDir Path home) throws IOException {
         this.home = home;
-        HttpApi api = HttpApi.on(address).layersToken("orders", Files.writeString(home.resolve("token"), "t".repeat(32)), NAMESPACE);
+        HttpApi api = HttpApi.on(address)
+                .layersToken("orders", Files.writeString(home.resolve("token"), "t".repeat(32)), NAMESPACE);
         this.leader = Confab.start(ConfabOptions.builder().httpApi(api).build()).awaitReady(PATIENCE);
         leader.sealing(NAMESPACE).to(key.publicKey()).join();
         leader.map(NAMESPACE).importValues(login("blue"), ImportMode.MERGE).join();
@@ -69,7 +70,11 @@ final class PoolClusterTest {
     void shouldAbortARolloutOfABadPairAndReturnToTheOldPairAfterAnAbort(Kind kind) throws SQLException {
         try (PoolApplication application = start(kind)) {
             HikariDataSource pool = application.pool();
-            assertThat(rollOut("red", Duration.ofMillis(1)).awaitEnd(PATIENCE).join().phase()).isEqualTo(RolloutPhase.ABORTED);
+            assertThat(rollOut("red", Duration.ofMillis(1))
+                            .awaitEnd(PATIENCE)
+                            .join()
+                            .phase())
+                    .isEqualTo(RolloutPhase.ABORTED);
             assertThat(database.trials()).containsOnly("red");
             assertThat(pool.getUsername()).isEqualTo("blue");
 
@@ -78,7 +83,11 @@ final class PoolClusterTest {
             observed.abort().join();
             await().until(() -> pool.getPassword().equals(passwordOf("blue")));
 
-            assertThat(rollOut("green", Duration.ofMillis(1)).awaitEnd(PATIENCE).join().phase()).isEqualTo(RolloutPhase.PROMOTED);
+            assertThat(rollOut("green", Duration.ofMillis(1))
+                            .awaitEnd(PATIENCE)
+                            .join()
+                            .phase())
+                    .isEqualTo(RolloutPhase.PROMOTED);
             assertThat(pool.getUsername()).isEqualTo("green");
         }
     }
@@ -97,7 +106,9 @@ final class PoolClusterTest {
             await().until(() -> pool.getPassword().equals(passwordOf("blue")));
 
             database.allow("blue", "temporary");
-            leader.map(NAMESPACE).put(PASSWORD, "temporary", Duration.ofSeconds(3)).join();
+            leader.map(NAMESPACE)
+                    .put(PASSWORD, "temporary", Duration.ofSeconds(3))
+                    .join();
             await().until(() -> pool.getPassword().equals("temporary"));
             await().until(() -> pool.getPassword().equals(passwordOf("blue")));
         }
@@ -118,11 +129,18 @@ final class PoolClusterTest {
 
     private PoolApplication start(Kind kind) {
         Map<String, String> file = kind == Kind.NODE
-                ? Map.of("confab.listen", FreePorts.address(), "confab.seeds", leader.status().address())
+                ? Map.of(
+                        "confab.listen",
+                        FreePorts.address(),
+                        "confab.seeds",
+                        leader.status().address())
                 : Map.of(
-                        "confab.client.url", "http://" + address,
-                        "confab.client.token-file", home.resolve("token").toString(),
-                        "confab.client.rollouts", "true");
+                        "confab.client.url",
+                        "http://" + address,
+                        "confab.client.token-file",
+                        home.resolve("token").toString(),
+                        "confab.client.rollouts",
+                        "true");
         PoolApplication application = PoolApplication.start(
                 PoolApplication.Beans.class,
                 file,

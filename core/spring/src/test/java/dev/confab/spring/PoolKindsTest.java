@@ -98,14 +98,21 @@ final class PoolKindsTest {
         public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
             Class<?> type = PoolApplication.jdbcClass("JdbcConnectionDetails");
             Map<String, Object> answers = Map.of(
-                    "getJdbcUrl", FakeDatabase.URL,
-                    "getUsername", "blue",
-                    "getPassword", passwordOf("blue"),
-                    "getDriverClassName", FakeDatabase.class.getName(),
-                    "hashCode", 0);
+                    "getJdbcUrl",
+                    FakeDatabase.URL,
+                    "getUsername",
+                    "blue",
+                    "getPassword",
+                    passwordOf("blue"),
+                    "getDriverClassName",
+                    FakeDatabase.class.getName(),
+                    "hashCode",
+                    0);
             RootBeanDefinition details = new RootBeanDefinition(type);
             details.setInstanceSupplier(() -> Proxy.newProxyInstance(
-                    type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> answers.get(method.getName())));
+                    type.getClassLoader(),
+                    new Class<?>[] {type},
+                    (proxy, method, arguments) -> answers.get(method.getName())));
             registry.registerBeanDefinition("details", details);
         }
     }
@@ -144,7 +151,8 @@ final class PoolKindsTest {
 
             assertThat(application.pendingRestarts())
                     .containsOnlyKeys(CHANGE.keySet())
-                    .allSatisfy((key, bean) -> assertThat(bean.endsWith(" without confab.configure-pool=true")).isEqualTo(!key.equals(TIMEOUT)));
+                    .allSatisfy((key, bean) -> assertThat(bean.endsWith(" without confab.configure-pool=true"))
+                            .isEqualTo(!key.equals(TIMEOUT)));
             assertThat(application.pool().getUsername()).isEqualTo("blue");
             assertThat(application.pool().getMaximumPoolSize()).isNotEqualTo(3);
             assertThat(database.trials()).isEmpty();
@@ -178,7 +186,8 @@ final class PoolKindsTest {
 
             assertThat(application.pendingRestarts()).containsOnlyKeys(CHANGE.keySet());
             assertThat(database.trials()).isEmpty();
-            assertThat(log.lines().stream().anyMatch(line -> line.contains("confab.configure-pool does not reach"))).isEqualTo(beans != OwnPool.class);
+            assertThat(log.lines().stream().anyMatch(line -> line.contains("confab.configure-pool does not reach")))
+                    .isEqualTo(beans != OwnPool.class);
         }
     }
 

@@ -57,8 +57,10 @@ final class PoolPostgresTest {
             }
 
             assertThat(failures).isEmpty();
-            assertThat(admin.queryForObject("select count(*) from orders", Long.class)).isEqualTo(queries.get());
-            assertThat(admin.queryForList("select distinct author from orders", String.class)).containsOnly("blue", "green");
+            assertThat(admin.queryForObject("select count(*) from orders", Long.class))
+                    .isEqualTo(queries.get());
+            assertThat(admin.queryForList("select distinct author from orders", String.class))
+                    .containsOnly("blue", "green");
             System.out.println(ROTATIONS + " rotations, " + queries + " queries, " + backends.size() + " connections");
         }
     }
@@ -71,7 +73,8 @@ final class PoolPostgresTest {
 
         assertThat(application.become(Map.of(USER, to, PASSWORD, password))).isEmpty();
 
-        await().until(() -> admin.queryForList("select pid from pg_stat_activity where usename = ?", from).isEmpty());
+        await().until(() -> admin.queryForList("select pid from pg_stat_activity where usename = ?", from)
+                .isEmpty());
         admin.execute("alter role " + from + " nologin password null");
         awaitRenewal();
     }
@@ -95,7 +98,8 @@ final class PoolPostgresTest {
     private void insert(JdbcTemplate database) {
         try {
             while (!isOver) {
-                backends.addAll(database.queryForList("insert into orders default values returning pg_backend_pid()", Integer.class));
+                backends.addAll(database.queryForList(
+                        "insert into orders default values returning pg_backend_pid()", Integer.class));
                 queries.incrementAndGet();
             }
         } catch (RuntimeException e) {

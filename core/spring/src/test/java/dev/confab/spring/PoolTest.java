@@ -72,7 +72,8 @@ final class PoolTest {
 
     @Test
     void shouldNotStartThePoolForAChange() throws SQLException {
-        assertThat(application.become(Map.of(USER, "green", PASSWORD, passwordOf("green"), MAXIMUM, "1"))).isEmpty();
+        assertThat(application.become(Map.of(USER, "green", PASSWORD, passwordOf("green"), MAXIMUM, "1")))
+                .isEmpty();
         assertThat(application.pool().isRunning()).isFalse();
 
         application.pool().getConnection().close();
@@ -84,7 +85,7 @@ final class PoolTest {
     void shouldKeepTheOldPairWithoutLoggingAPasswordUntilARetryWorks() throws SQLException {
         try (LogCapture log = new LogCapture()) {
             assertThat(application.become(login("red")))
-                    .contains("SQLState 28000, error 1045", "fix the account")
+                    .contains("SQLState 28000, error 1045", "fix the database")
                     .doesNotContain(FakeDatabase.SECRET);
             assertThat(application.pool().getPassword()).isEqualTo(passwordOf("blue"));
 
@@ -122,7 +123,8 @@ final class PoolTest {
     @ParameterizedTest
     @ValueSource(strings = {URL, "spring.datasource.hikari.jdbcUrl"})
     void shouldTryNothingWhileTheUrlDiffers(String url) throws SQLException {
-        assertThat(application.become(Map.of(url, "jdbc:fake:other", USER, "green", PASSWORD, passwordOf("green")))).isEmpty();
+        assertThat(application.become(Map.of(url, "jdbc:fake:other", USER, "green", PASSWORD, passwordOf("green"))))
+                .isEmpty();
         assertThat(database.trials()).isEmpty();
         assertThat(application.pendingRestarts()).containsOnlyKeys(url, USER, PASSWORD);
 
@@ -137,7 +139,7 @@ final class PoolTest {
         fillPool();
 
         assertThat(application.become(Map.of(MAXIMUM, "2"))).isEmpty();
-        await().until(() -> database.sessions().size() <= 2);
+        await().until(() -> database.sessions().size() == 2);
 
         assertThat(application.become(Map.of(MAXIMUM, "12"))).isEmpty();
         fillPool();
@@ -145,13 +147,14 @@ final class PoolTest {
     }
 
     @Test
-    void shouldKeepItsConnectionsWhileItsLoginIsOutdated() throws SQLException {
+    void shouldCloseOnlyTheSurplusBecauseNewLoginsMayFail() throws SQLException {
         fillPool();
+        database.lockAccounts();
 
-        assertThat(application.become(Map.of(MAXIMUM, "2", PASSWORD, "typo"))).contains(PASSWORD);
+        assertThat(application.become(Map.of(MAXIMUM, "7"))).isEmpty();
 
-        assertThat(application.pool().getMaximumPoolSize()).isEqualTo(2);
-        assertThat(application.pool().getHikariPoolMXBean().getTotalConnections()).isEqualTo(10);
+        await().until(() -> database.sessions().size() == 7);
+        fillPool();
     }
 
     @Test
@@ -172,15 +175,26 @@ final class PoolTest {
         CompletableFuture<Void> answering = database.hang();
         HikariDataSource pool = application.pool();
         ConfigMap map = application.confab().map(NAMESPACE);
-        long revision = map.importValues(login("green"), ImportMode.MERGE).join().outcome().revision();
+        long revision = map.importValues(login("green"), ImportMode.MERGE)
+                .join()
+                .outcome()
+                .revision();
         await().until(() -> !database.trials().isEmpty());
 
-        map.importValues(Map.of("greeting", "hello", MAXIMUM, "3"), ImportMode.MERGE).join();
+        map.importValues(Map.of("greeting", "hello", MAXIMUM, "3"), ImportMode.MERGE)
+                .join();
 
         PoolApplication.Beans other = application.context().getBean(PoolApplication.Beans.class);
         await().until(() -> other.greeting.equals("hello") && pool.getMaximumPoolSize() == 3);
-        assertThat(application.confab().awaitApplied(revision, 1, Duration.ofMillis(500)).join().isReached()).isFalse();
-        assertThat(application.confab().status().rejectedValues()).as("the trial has not timed out").isEmpty();
+        assertThat(application
+                        .confab()
+                        .awaitApplied(revision, 1, Duration.ofMillis(500))
+                        .join()
+                        .isReached())
+                .isFalse();
+        assertThat(application.confab().status().rejectedValues())
+                .as("the trial has not timed out")
+                .isEmpty();
         assertTimeout(Duration.ofSeconds(4), application::close);
         answering.complete(null);
     }
@@ -209,7 +223,11 @@ final class PoolTest {
             Login before = wanted(stored);
             int trials = database.trials().size();
             change(stored, random);
-            application.confab().map(NAMESPACE).importValues(stored, ImportMode.REPLACE).join();
+            application
+                    .confab()
+                    .map(NAMESPACE)
+                    .importValues(stored, ImportMode.REPLACE)
+                    .join();
             application.confab().awaitListeners(PATIENCE);
 
             Login wanted = wanted(stored);
@@ -217,12 +235,15 @@ final class PoolTest {
             boolean works = wanted.password().equals(passwordOf(wanted.user()));
             working = isNew && works ? wanted : working;
             int maximum = Integer.parseInt(stored.getOrDefault(MAXIMUM, "10"));
-            assertThat(new Login(pool.getJdbcUrl(), pool.getUsername(), pool.getPassword())).as("%s", stored).isEqualTo(working);
+            assertThat(new Login(pool.getJdbcUrl(), pool.getUsername(), pool.getPassword()))
+                    .as("%s", stored)
+                    .isEqualTo(working);
             assertThat(database.trials()).hasSize(trials + (isNew && !wanted.equals(before) ? 1 : 0));
             assertThat(application.confab().status().rejectedValues().isEmpty()).isEqualTo(!isNew || works);
             assertThat(application.pendingRestarts().isEmpty()).isEqualTo(!stored.containsKey(URL));
             assertThat(pool.getMaximumPoolSize()).isEqualTo(maximum);
-            assertThat(pool.getMinimumIdle()).isEqualTo(Math.min(maximum, Integer.parseInt(stored.getOrDefault(MINIMUM, "99"))));
+            assertThat(pool.getMinimumIdle())
+                    .isEqualTo(Math.min(maximum, Integer.parseInt(stored.getOrDefault(MINIMUM, "99"))));
         }
     }
 

@@ -31,7 +31,8 @@ final class Postgres implements AutoCloseable {
         Programs.assumeRuns(find("initdb"), "--version");
         Path password = Files.writeString(home.resolve("password"), adminPassword);
         if (isRoot()) {
-            assertThat(Programs.output("chown", "-R", "nobody", home.toString())).isEmpty();
+            assertThat(Programs.output("chown", "-R", "nobody", home.toString()))
+                    .isEmpty();
         }
         run("initdb", "--no-sync", "--no-locale", "--auth=scram-sha-256", "--username=admin", "--pwfile=" + password);
         run("pg_ctl", "start", "--log=server.log", "--options=-F -h 127.0.0.1 -k '' -p " + port);

@@ -17,7 +17,13 @@ public record LoginProperties(
     public record Hikari(
             @Nullable String jdbcUrl,
             @Nullable String username,
-            @Nullable String password) {}
+            @Nullable String password) {
+
+        @Override
+        public String toString() {
+            return "Hikari";
+        }
+    }
 
     public Login login() {
         return Login.of(

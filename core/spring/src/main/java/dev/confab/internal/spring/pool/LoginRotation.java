@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** Decides when a new login is tried, and gives it to the pool if it works. Confined to one update at a time. */
 public final class LoginRotation {
 
-    /** Before each retry. They are few, because failed logins can lock an account. */
+    /** Failed logins can lock an account. */
+    private static final int LOGINS_MAX = 4;
+
+    /** Before each retry. The last one repeats while the database is unreachable. */
     private static final List<Duration> PAUSES =
             List.of(Duration.ofSeconds(5), Duration.ofSeconds(20), Duration.ofSeconds(80));
 
@@ -22,21 +25,23 @@ public final class LoginRotation {
     private final LongSupplier nanoTime;
     private @Nullable Failed failed;
 
-    private record Failed(Login login, int attempts, long atNanos, String cause) {
+    /** Of the attempts, {@code logins} may have reached the database. */
+    private record Failed(Login login, int attempts, int logins, long atNanos, String cause) {
 
         boolean isFinal() {
-            return attempts > PAUSES.size();
+            return logins >= LOGINS_MAX;
         }
 
         Duration untilRetry(long nowNanos) {
-            return Duration.ofNanos(Math.max(0, PAUSES.get(attempts - 1).toNanos() - (nowNanos - atNanos)));
+            Duration pause = PAUSES.get(Math.min(attempts, PAUSES.size()) - 1);
+            return Duration.ofNanos(Math.max(0, pause.toNanos() - (nowNanos - atNanos)));
         }
 
         String reason() {
             return "the new login failed (" + cause + "), so the pool keeps the old one; "
                     + (isFinal()
-                            ? "no retry is left: fix the account, then write the old pair and the new one again"
-                            : "write a working user and password in one commit, or fix the account before the next retry");
+                            ? "no retry is left: write another password, or fix the database and restart this application"
+                            : "write a working user and password in one commit, or fix the database before the next retry");
         }
     }
 
@@ -56,9 +61,9 @@ public final class LoginRotation {
             failed = null;
             return Optional.of("expected a user, found none; set spring.datasource.username");
         } else if (before == null) {
-            attempt(wanted, 1);
+            attempt(wanted, 0, 0);
         } else if (retryAfter().filter(Duration::isZero).isPresent()) {
-            attempt(wanted, before.attempts() + 1);
+            attempt(wanted, before.attempts(), before.logins());
         }
         return Optional.ofNullable(failed).map(Failed::reason);
     }
@@ -70,9 +75,14 @@ public final class LoginRotation {
                 .map(last -> last.untilRetry(nanoTime.getAsLong()));
     }
 
-    private void attempt(Login login, int number) {
+    private void attempt(Login login, int attemptsBefore, int loginsBefore) {
         failed = trial.run(login)
-                .map(cause -> new Failed(login, number, nanoTime.getAsLong(), cause))
+                .map(failure -> new Failed(
+                        login,
+                        attemptsBefore + 1,
+                        loginsBefore + (failure.mayLockAccount() ? 1 : 0),
+                        nanoTime.getAsLong(),
+                        failure.cause()))
                 .orElse(null);
         if (failed == null) {
             pool.switchTo(login);

@@ -1,5 +1,9 @@
 package dev.confab.internal.spring.pool;
 
+import dev.confab.internal.spring.source.BindFailure;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,28 +25,39 @@ public final class LoginTrial {
     private final Duration timeout;
     private final List<Thread> threads = new ArrayList<>();
 
+    /**
+     * Why a login failed.
+     *
+     * @param cause without any value
+     * @param mayLockAccount false if it certainly did not reach the database
+     */
+    record Failure(String cause, boolean mayLockAccount) {}
+
     public LoginTrial(Pool pool, Duration timeout) {
         this.pool = pool;
         this.timeout = timeout;
     }
 
-    /** Returns why it failed, without any value; empty if it worked. */
-    public Optional<String> run(Login login) {
+    /** Returns empty if it worked. */
+    Optional<Failure> run(Login login) {
         threads.removeIf(thread -> !thread.isAlive());
         if (threads.size() >= HANGING_MAX) {
-            return Optional.of(HANGING_MAX + " earlier logins still hang");
+            return Optional.of(new Failure(HANGING_MAX + " earlier logins still hang", false));
         }
         FutureTask<?> trial = start(login);
         try {
             trial.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             return Optional.empty();
         } catch (ExecutionException e) {
-            return Optional.of(describe(Objects.requireNonNull(e.getCause())));
+            return Optional.of(
+                    BindFailure.chain(e).stream().anyMatch(LoginTrial::isUnreachable)
+                            ? new Failure("the database is unreachable", false)
+                            : new Failure(describe(Objects.requireNonNull(e.getCause())), true));
         } catch (TimeoutException e) {
-            return Optional.of("no answer within " + timeout.toSeconds() + " s");
+            return Optional.of(new Failure("no answer within " + timeout.toSeconds() + " s", true));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return Optional.of("interrupted");
+            return Optional.of(new Failure("interrupted", true));
         } finally {
             trial.cancel(true);
         }
@@ -58,6 +73,13 @@ public final class LoginTrial {
         threads.add(thread);
         thread.start();
         return trial;
+    }
+
+    /** The SQLState does not tell: some drivers use class 08 for a wrong password too. */
+    private static boolean isUnreachable(Throwable cause) {
+        return cause instanceof ConnectException
+                || cause instanceof NoRouteToHostException
+                || cause instanceof UnknownHostException;
     }
 
     /** A driver's message may quote the password. */

@@ -4,6 +4,9 @@ import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.util.Credentials;
 import com.zaxxer.hikari.util.DriverDataSource;
+import dev.confab.internal.concurrent.CoalescingTask;
+import dev.confab.internal.spring.source.SpringLog;
+import dev.confab.internal.text.Log;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -17,10 +20,14 @@ public final class Pool {
     /** Drivers may prefer these to the pair that they are given, and then any pair would pass its trial. */
     private static final Pattern CREDENTIALS_IN_URL = Pattern.compile("(?i)[?&;:(,](user|password)=");
 
+    private static final Log LOG = SpringLog.of(Pool.class);
+
     private final HikariDataSource hikari;
+    private final CoalescingTask trimming;
 
     private Pool(HikariDataSource hikari) {
         this.hikari = hikari;
+        this.trimming = new CoalescingTask(Pool::startThread, null, this::trim, Pool::warnOfSurplus);
     }
 
     /** Returns null if a wrapper hides the pool. */
@@ -44,17 +51,11 @@ public final class Pool {
                 maximum < 0 ? PoolSizes.DEFAULT_MAXIMUM : maximum, minimum < 0 ? Integer.MAX_VALUE : minimum);
     }
 
+    /** Closes surplus connections in the background. HikariCP would use them until their lifetime ends. */
     public void resize(PoolSizes sizes) {
         hikari.setMaximumPoolSize(sizes.maximumPoolSize());
         hikari.setMinimumIdle(sizes.minimumIdle());
-    }
-
-    /** Renews the connections if there are too many. HikariCP would use them all until their lifetime ends. */
-    public void trim() {
-        HikariPoolMXBean running = hikari.getHikariPoolMXBean();
-        if (running != null && running.getTotalConnections() > hikari.getMaximumPoolSize()) {
-            running.softEvictConnections();
-        }
+        trimming.ask();
     }
 
     public Login login() {
@@ -81,10 +82,9 @@ public final class Pool {
             hikari.setPassword(login.password());
         }
         HikariPoolMXBean running = hikari.getHikariPoolMXBean();
-        if (running != null && isOtherUser) {
+        // Without a minimum, HikariCP replaces no evicted connection for a thread that is already waiting.
+        if (running != null && isOtherUser && hikari.getMinimumIdle() > 0) {
             running.softEvictConnections();
-        } else {
-            trim();
         }
     }
 
@@ -110,6 +110,30 @@ public final class Pool {
                 statement.execute(sql);
             }
         }
+    }
+
+    /** Evicts only the surplus, because the database may accept no new connection now. Waits for each like any borrower. */
+    private void trim() {
+        HikariPoolMXBean running = hikari.getHikariPoolMXBean();
+        try {
+            while (running != null && running.getTotalConnections() > hikari.getMaximumPoolSize()) {
+                hikari.evictConnection(hikari.getConnection());
+            }
+        } catch (SQLException e) {
+            warnOfSurplus(e);
+        }
+    }
+
+    private static void warnOfSurplus(Throwable cause) {
+        LOG.warn(
+                "could not close the pool's surplus connections ({}); they end with their max-lifetime",
+                cause.getClass().getSimpleName());
+    }
+
+    private static void startThread(Runnable step) {
+        Thread thread = new Thread(step, "confab-pool-trim");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     private boolean hasCredentialsProvider() {

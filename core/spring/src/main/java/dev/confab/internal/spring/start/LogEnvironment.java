@@ -2,6 +2,7 @@ package dev.confab.internal.spring.start;
 
 import dev.confab.internal.spring.source.BindFailure;
 import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.OwnEnvironment;
 import dev.confab.sealing.SealedException;
 import java.util.Map;
 import java.util.Objects;

@@ -5,6 +5,7 @@ import dev.confab.internal.settings.BeanRejections;
 import dev.confab.internal.spring.source.ChangedProperties;
 import dev.confab.internal.spring.source.ConfabPropertySource;
 import dev.confab.internal.spring.source.LogProperties;
+import dev.confab.internal.spring.source.OwnEnvironment;
 import dev.confab.internal.spring.source.PropertyReader;
 import dev.confab.internal.spring.source.PropertySnapshot;
 import dev.confab.internal.spring.source.SpringLog;

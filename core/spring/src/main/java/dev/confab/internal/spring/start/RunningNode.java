@@ -8,6 +8,7 @@ import dev.confab.internal.options.LayerOptions;
 import dev.confab.internal.spring.source.ApplicationBeans;
 import dev.confab.internal.spring.source.ConfabPropertySource;
 import dev.confab.internal.spring.source.ExactExpressions;
+import dev.confab.internal.spring.source.OwnEnvironment;
 import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.ValueSyntax;

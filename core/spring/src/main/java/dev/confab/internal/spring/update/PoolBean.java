@@ -8,6 +8,7 @@ import dev.confab.internal.spring.pool.PoolSizes;
 import dev.confab.internal.spring.rebind.PropertiesDefinition;
 import dev.confab.internal.spring.source.BoundNames;
 import dev.confab.internal.spring.source.ConfabPropertySource;
+import dev.confab.internal.spring.source.OwnEnvironment;
 import dev.confab.internal.spring.source.PropertyReader;
 import dev.confab.internal.spring.source.PropertySnapshot;
 import dev.confab.internal.spring.source.SpringLog;
@@ -22,12 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.PropertySource;
 
 /**
  * The HikariCP pool that Spring Boot has made: which properties it follows, and which wait for a restart. It follows only what it got
@@ -55,7 +52,8 @@ public final class PoolBean {
         this.context = definition.context();
         this.source = source;
         this.name = definition.beanName();
-        this.isEnabled = readOption();
+        this.isEnabled =
+                new OwnEnvironment(context.getEnvironment()).flag(OPTION).orElseGet(() -> false);
         if (isEnabled) {
             follow(Pool.behind(bean), start);
         } else {
@@ -85,7 +83,8 @@ public final class PoolBean {
     /** Returns what still needs a restart, of all that such a bean has read. */
     List<FixedValue> fixedPartsOf(FixedValue all) {
         PropertyReader live = now -> all.reader().reads(now).and(liveKeys(all.start(), now));
-        PropertyReader others = now -> all.reader().reads(now).and(live.reads(now).negate());
+        PropertyReader others =
+                now -> all.reader().reads(now).and(live.reads(now).negate());
         FixedValue fixed = new FixedValue(all.bean(), others, all.start());
         return isEnabled
                 ? List.of(fixed)
@@ -111,13 +110,17 @@ public final class PoolBean {
             updates.add(new PoolLoginUpdate(pool, login));
             followed.add(PoolLoginUpdate.KEYS);
         } else {
-            warn("login", "it has another source; set it only with spring.datasource.url, username and password");
+            warn(
+                    "login",
+                    "it has another source, or changed twice during the start; set it only with spring.datasource.url, username and password, and restart");
         }
         if (cameFrom(sizes, pool.sizes(), start)) {
-            updates.add(new PoolSizeUpdate(pool, sizes, () -> supplies(login, pool.login())));
+            updates.add(new PoolSizeUpdate(pool, sizes));
             followed.add(PoolSizeUpdate.KEYS);
         } else {
-            warn("sizes", "code has set them; set them only with spring.datasource.hikari.*");
+            warn(
+                    "sizes",
+                    "code has set them, or they changed twice during the start; set them only with spring.datasource.hikari.*, and restart");
         }
     }
 
@@ -143,17 +146,6 @@ public final class PoolBean {
         return Stream.of(beans.getDependenciesForBean(name))
                 .flatMap(given -> Stream.ofNullable(beans.getSingleton(given)))
                 .anyMatch(given -> isOfBoot(given.getClass(), "PropertiesJdbcConnectionDetails"));
-    }
-
-    /** A stored value must not turn it on. */
-    private boolean readOption() {
-        List<PropertySource<?>> own = context.getEnvironment().getPropertySources().stream()
-                .filter(one -> !one.getName().equals(ConfabPropertySource.NAME))
-                .filter(one -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(one))
-                .toList();
-        return new Binder(ConfigurationPropertySources.from(own), new PropertySourcesPlaceholdersResolver(own))
-                .bind(OPTION, Boolean.class)
-                .orElseGet(() -> false);
     }
 
     private void warn(String part, String reason) {

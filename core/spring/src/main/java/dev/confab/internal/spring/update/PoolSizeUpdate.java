@@ -5,7 +5,6 @@ import dev.confab.internal.spring.pool.PoolSizes;
 import dev.confab.internal.spring.source.BoundNames;
 import dev.confab.internal.spring.source.ChangedProperties;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Brings changed sizes to a connection pool. */
@@ -15,12 +14,10 @@ final class PoolSizeUpdate implements Updatable {
 
     private final Pool pool;
     private final Supplier<PoolSizes> wanted;
-    private final BooleanSupplier isLoginCurrent;
 
-    PoolSizeUpdate(Pool pool, Supplier<PoolSizes> wanted, BooleanSupplier isLoginCurrent) {
+    PoolSizeUpdate(Pool pool, Supplier<PoolSizes> wanted) {
         this.pool = pool;
         this.wanted = wanted;
-        this.isLoginCurrent = isLoginCurrent;
     }
 
     @Override
@@ -35,9 +32,6 @@ final class PoolSizeUpdate implements Updatable {
             return false;
         }
         pool.resize(sizes);
-        if (isLoginCurrent.getAsBoolean()) { // with an outdated one, it might not get its connections back
-            pool.trim();
-        }
         return true;
     }
 

@@ -51,6 +51,10 @@ public final class FakeDatabase implements Driver, AutoCloseable {
         accounts.add(user + "/" + password);
     }
 
+    public void lockAccounts() {
+        accounts.clear();
+    }
+
     /** The user of each login that did not come from a pool. */
     public List<String> trials() {
         return List.copyOf(trials);

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.confab.fixtures.FreePorts;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -51,10 +54,39 @@ final class LoginRotationTest {
         assertThat(rotation.retryAfter()).isEmpty();
 
         database.allow("red", passwordOf("red"));
-        assertThat(rotation.follow(login("red")).orElseThrow()).contains("write the old pair and the new one again");
-        assertThat(rotation.follow(login("blue"))).isEmpty();
-        assertThat(rotation.follow(login("red"))).isEmpty();
+        assertThat(rotation.follow(login("red")).orElseThrow()).contains("write another password");
+        database.allow("red", "another");
+        assertThat(rotation.follow(new Login(FakeDatabase.URL, "red", "another")))
+                .isEmpty();
         assertThat(hikari.getUsername()).isEqualTo("red");
+    }
+
+    @Test
+    void shouldGoOnRetryingWhileTheDatabaseIsUnreachable() {
+        String url = "jdbc:postgresql://" + FreePorts.address() + "/shop";
+        hikari.setJdbcUrl(url);
+
+        for (int pause : List.of(5, 20, 80, 80, 80, 80)) {
+            assertThat(rotation.follow(new Login(url, "green", "")).orElseThrow())
+                    .contains("unreachable");
+            assertThat(rotation.retryAfter()).contains(Duration.ofSeconds(pause));
+            nanos.addAndGet(TimeUnit.SECONDS.toNanos(pause));
+        }
+    }
+
+    @Test
+    void shouldServeAThreadThatWaitsDuringTheSwitchOfAPoolWithoutAMinimum() throws SQLException {
+        pool.resize(new PoolSizes(1, 0));
+        Connection busy = hikari.getConnection();
+        FutureTask<Connection> waiter = new FutureTask<>(hikari::getConnection);
+        new Thread(waiter).start();
+        await().during(Duration.ofMillis(100))
+                .until(() -> hikari.getHikariPoolMXBean().getThreadsAwaitingConnection() == 1);
+
+        assertThat(rotation.follow(login("green"))).isEmpty();
+        busy.close();
+
+        assertThat(waiter).succeedsWithin(Duration.ofSeconds(20));
     }
 
     @Test
@@ -95,7 +127,7 @@ final class LoginRotationTest {
         CompletableFuture<Void> answering = database.hang();
         LoginTrial trial = new LoginTrial(pool, Duration.ofMillis(10));
 
-        await().until(() -> trial.run(login("green")).orElseThrow().contains("still hang")
+        await().until(() -> trial.run(login("green")).orElseThrow().cause().contains("still hang")
                 && database.trials().size() >= LoginTrial.HANGING_MAX);
         assertThat(database.trials()).hasSize(LoginTrial.HANGING_MAX);
 

@@ -48,7 +48,14 @@ final class OptionPropertiesTest {
 
     /** Properties that are not options of a node. */
     private static final Set<String> OF_THE_APPLICATION = Set.of(
-            "namespace", "layers", "enabled", "exact-values", "configure-logging", "configure-pool", "in-memory", "initial-values");
+            "namespace",
+            "layers",
+            "enabled",
+            "exact-values",
+            "configure-logging",
+            "configure-pool",
+            "in-memory",
+            "initial-values");
 
     @Test
     void shouldHaveAPropertyForEachOption() {

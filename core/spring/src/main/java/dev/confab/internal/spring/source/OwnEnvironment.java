@@ -1,6 +1,5 @@
-package dev.confab.internal.spring.start;
+package dev.confab.internal.spring.source;
 
-import dev.confab.internal.spring.source.ConfabPropertySource;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -8,9 +7,10 @@ import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** A copy of an application's environment without the values of Confab, for what their writers must not decide. Thread-safe. */
-class OwnEnvironment extends AbstractEnvironment {
+public class OwnEnvironment extends AbstractEnvironment {
 
-    OwnEnvironment(ConfigurableEnvironment application) {
+    @SuppressWarnings("this-escape") // the subclass overrides none of these methods
+    public OwnEnvironment(ConfigurableEnvironment application) {
         application.getPropertySources().stream()
                 .filter(source -> !source.getName().equals(ConfabPropertySource.NAME))
                 .filter(source -> !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
@@ -21,7 +21,7 @@ class OwnEnvironment extends AbstractEnvironment {
         setDefaultProfiles(application.getDefaultProfiles());
     }
 
-    BindResult<Boolean> flag(String name) {
+    public BindResult<Boolean> flag(String name) {
         return Binder.get(this).bind(name, Boolean.class);
     }
 }
