@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,6 +116,19 @@ final class PoolClusterTest {
     }
 
     @Test
+    @Tag("system")
+    void shouldWaitForTheTrialOfAClientLongerThanForASilentClient() throws SQLException {
+        try (PoolApplication application = start(Kind.CLIENT)) {
+            CompletableFuture<Void> answering = database.hang();
+
+            assertThat(PoolApplication.become(leader, login("green"))).contains("no answer within 7 s");
+
+            assertThat(application.pool().getUsername()).isEqualTo("blue");
+            answering.complete(null);
+        }
+    }
+
+    @Test
     void shouldNotTryAPairThatItCannotDecrypt() throws SQLException {
         try (PoolApplication application = start(Kind.NODE)) {
             leader.sealing(NAMESPACE).to(TestSealKey.generate().publicKey()).join();
@@ -150,6 +164,13 @@ final class PoolClusterTest {
                 "--confab.unseal[0].prefix=" + NAMESPACE,
                 "--confab.unseal[0].keys=" + key.writePrivate(home.resolve("key")));
         application.confab().awaitLive(PATIENCE);
+        if (kind == Kind.CLIENT) { // nobody waits for it before its first report
+            await().until(() -> !leader.awaitApplied(leader.head().revision(), 1, PATIENCE)
+                    .join()
+                    .clients()
+                    .applied()
+                    .isEmpty());
+        }
         return application;
     }
 

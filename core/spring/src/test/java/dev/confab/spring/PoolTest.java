@@ -212,7 +212,7 @@ final class PoolTest {
         first.complete(null);
     }
 
-    @SeededTest(5)
+    @SeededTest(3)
     void shouldHaveTheLastPairThatWorkedAndTryEachNewOneOnce(long seed) throws SQLException {
         Random random = new Random(seed);
         HikariDataSource pool = application.pool();

@@ -1,5 +1,6 @@
 package dev.confab.internal.spring.rebind;
 
+import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.springframework.boot.context.properties.bind.BindConstructorProvider;
 import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
@@ -45,6 +47,10 @@ public record PropertiesDefinition(
     /** Returns null if that bean is not bound to properties. */
     public static @Nullable PropertiesDefinition of(
             ConfigurableApplicationContext context, String beanName, Object bean) {
+        Method factory = factoryOf(context, beanName);
+        if (factory != null && !factory.getReturnType().isInstance(bean)) {
+            return ofWrapped(context, beanName, factory);
+        }
         ConfigurationPropertiesBean bound = ConfigurationPropertiesBean.get(context, bean, beanName);
         return bound == null
                 ? null
@@ -54,7 +60,23 @@ public record PropertiesDefinition(
                         ClassUtils.getUserClass(bean),
                         ConfigurationPropertyName.of(bound.getAnnotation().prefix()),
                         bound.asBindTarget().getBindMethod() == BindMethod.VALUE_OBJECT,
-                        isMadeByMethod(context, beanName));
+                        factory != null);
+    }
+
+    /** Spring Boot throws if it is asked about the wrapper that a post-processor has put in place of the bound object. */
+    private static @Nullable PropertiesDefinition ofWrapped(
+            ConfigurableApplicationContext context, String beanName, Method factory) {
+        ConfigurationProperties properties =
+                AnnotatedElementUtils.findMergedAnnotation(factory, ConfigurationProperties.class);
+        return properties == null
+                ? null
+                : new PropertiesDefinition(
+                        context,
+                        beanName,
+                        factory.getReturnType(),
+                        ConfigurationPropertyName.of(properties.prefix()),
+                        false,
+                        true);
     }
 
     /**
@@ -134,10 +156,12 @@ public record PropertiesDefinition(
         return Objects.requireNonNull(binder.postProcessBeforeInitialization(blank, beanName));
     }
 
-    private static boolean isMadeByMethod(ConfigurableApplicationContext context, String beanName) {
+    private static @Nullable Method factoryOf(ConfigurableApplicationContext context, String beanName) {
         return context.getBeanFactory().containsBeanDefinition(beanName)
-                && context.getBeanFactory().getMergedBeanDefinition(beanName) instanceof RootBeanDefinition definition
-                && definition.getResolvedFactoryMethod() != null;
+                        && context.getBeanFactory().getMergedBeanDefinition(beanName)
+                                instanceof RootBeanDefinition definition
+                ? definition.getResolvedFactoryMethod()
+                : null;
     }
 
     /** As in {@code HttpProperties (app.http)}. */
