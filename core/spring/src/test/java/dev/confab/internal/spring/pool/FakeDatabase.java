@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -91,11 +92,12 @@ public final class FakeDatabase implements Driver, AutoCloseable {
 
     /** A statement fails unless it names the user. */
     private <T> T session(Class<T> type, String user) {
+        AtomicBoolean isOpen = new AtomicBoolean(true); // HikariCP 5 closes twice
         InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
             case "isValid", "getAutoCommit" -> true;
             case "isReadOnly", "isClosed" -> false;
             case "getNetworkTimeout", "getTransactionIsolation", "hashCode" -> 0;
-            case "close" -> type == Connection.class && sessions.remove(user);
+            case "close" -> type == Connection.class && isOpen.getAndSet(false) && sessions.remove(user);
             case "createStatement" -> session(Statement.class, user);
             case "execute" -> {
                 if (!arguments[0].toString().contains(user)) {
