@@ -11,6 +11,7 @@ public final class RestoredPermissions {
     /** Returns one sentence without a full stop, for a cluster that continues from that state. */
     public static String describe(State state) {
         return "permissions are " + Grants.of(state).mode() + ", with grants and sealing keys as of " + state.time()
-                + " (revision " + state.revision() + "); repeat any later revocation, change of mode or key rotation";
+                + " (revision " + state.revision()
+                + "); repeat any later revocation, change of mode or key rotation, and write rotated passwords again";
     }
 }

@@ -32,16 +32,20 @@ public final class LoginRotation {
             return logins >= LOGINS_MAX;
         }
 
+        Duration pause() {
+            return PAUSES.get(Math.min(attempts, PAUSES.size()) - 1);
+        }
+
         Duration untilRetry(long nowNanos) {
-            Duration pause = PAUSES.get(Math.min(attempts, PAUSES.size()) - 1);
-            return Duration.ofNanos(Math.max(0, pause.toNanos() - (nowNanos - atNanos)));
+            return Duration.ofNanos(Math.max(0, pause().toNanos() - (nowNanos - atNanos)));
         }
 
         String reason() {
             return "the new login failed (" + cause + "), so the pool keeps the old one; "
                     + (isFinal()
                             ? "no retry is left: write another password, or fix the database and restart this application"
-                            : "write a working user and password in one commit, or fix the database before the next retry");
+                            : "write a working user and password in one commit, or fix the database: the pool retries after "
+                                    + pause().toSeconds() + " s");
         }
     }
 

@@ -68,7 +68,7 @@ final class LoginRotationTest {
 
         for (int pause : List.of(5, 20, 80, 80, 80, 80)) {
             assertThat(rotation.follow(new Login(url, "green", "")).orElseThrow())
-                    .contains("unreachable");
+                    .contains("unreachable", "retries after " + pause + " s");
             assertThat(rotation.retryAfter()).contains(Duration.ofSeconds(pause));
             nanos.addAndGet(TimeUnit.SECONDS.toNanos(pause));
         }
