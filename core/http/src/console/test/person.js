@@ -18,7 +18,7 @@ export class Person {
     /** Errors of scripts, and what the content security policy has blocked. */
     errors = [];
 
-    /** The browser hands over a body later than the page gets it, so each answer takes its place here before that. */
+    /** Each takes its place with its request, because it may arrive when its view is gone. */
     answers = [];
 
     static async at(browser, url) {
@@ -27,10 +27,11 @@ export class Person {
         page.setDefaultTimeout(Number(process.env.CONSOLE_PATIENCE_MILLIS ?? 60_000));
         page.on('pageerror', (error) => person.errors.push(error.stack));
         page.on('console', (message) => message.text().includes('Content Security Policy') && person.errors.push(message.text()));
-        page.on('response', async (response) => {
-            const answer = { url: response.url(), body: '' };
+        page.on('request', async (request) => {
+            const answer = { url: request.url(), body: '' };
             person.answers.push(answer);
-            answer.body = answer.url.includes('/v1/') ? await response.text().catch(() => '') : '';
+            const response = await request.response().catch(() => null);
+            answer.body = response && answer.url.includes('/v1/') ? await response.text().catch(() => '') : '';
         });
         await page.goto(url);
         return person;
