@@ -26,14 +26,12 @@ import dev.confab.internal.node.Recoverer;
 import dev.confab.internal.node.Restorer;
 import dev.confab.internal.replica.Bundle;
 import dev.confab.internal.source.FileSourceAccess;
-import dev.confab.internal.state.Command;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tokens;
 import dev.confab.metrics.ConfabMetrics;
 import dev.confab.model.Limit;
-import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
 import dev.confab.model.Token;
@@ -105,6 +103,11 @@ public final class Confab implements AutoCloseable {
             @Override
             public Instance instance(Object confab) {
                 return ((Confab) confab).instance;
+            }
+
+            @Override
+            public Duration writeDeadline(Object confab) {
+                return ((Confab) confab).writeDeadline;
             }
         });
     }
@@ -293,6 +296,8 @@ public final class Confab implements AutoCloseable {
      * <p>A node that shows a {@linkplain ConfabOptions.Builder#bundle bundle} when that time is over logs a warning and goes on with
      * it; {@link #isServingBundle} says so, and the switch comes by itself.
      *
+     * <p>Settings and flags that were made before show that configuration too. If one is still being made when the time is over, that is logged.
+     *
      * <p>With {@link ConfabOptions.Builder#founders} the node must also be able to take over a vote, and a bundle does not count.
      *
      * @return this node
@@ -303,6 +308,7 @@ public final class Confab implements AutoCloseable {
         instance.awaitReady(atMost);
         Duration left = atMost.minusNanos(instance.nanoTime() - beginNanos);
         instance.awaitLiveStart(liveStartWithin, left);
+        instance.reads().awaitSettings(atMost.minusNanos(instance.nanoTime() - beginNanos));
         startCheck.awaited();
         return this;
     }
@@ -489,25 +495,13 @@ public final class Confab implements AutoCloseable {
     }
 
     /**
-     * Waits until this node has seen all that was committed anywhere before the call. A read after it is linearizable.
+     * Waits until this node has seen all that was committed anywhere before the call. A read of a map, a setting or a flag after it is
+     * linearizable. A decoder that hangs delays it once, until that setting is {@linkplain Status#rejectedValues reported} as late.
      *
      * @return a future of the revision; fails with {@link dev.confab.model.NoQuorumException} where no leader answers
      */
     public CompletableFuture<Long> sync() {
-        return instance.calls()
-                .answer(() -> node().write(instance.name().name(), "", new Command.Sync(), writeDeadline)
-                        .thenApply(this::requireReached));
-    }
-
-    private long requireReached(Outcome outcome) {
-        long reached = head().revision();
-        if (reached < outcome.revision()) {
-            throw new NoQuorumException(
-                    "revision " + outcome.revision() + " did not reach this node within " + writeDeadline + "; it has "
-                            + reached,
-                    null);
-        }
-        return outcome.revision();
+        return instance.calls().answer(() -> node().sync(writeDeadline));
     }
 
     /**
@@ -534,13 +528,15 @@ public final class Confab implements AutoCloseable {
     }
 
     /**
-     * Blocks until this node's view is live, or that time is over, or this node is closed, or the thread is interrupted, which it
+     * Blocks until this node's view is live and its settings show it, or that time is over, or this node is closed, or the thread is interrupted, which it
      * stays then. Throws for none of these.
      *
      * @return what the view is then
      */
     public Freshness awaitLive(Duration atMost) {
+        long beginNanos = instance.nanoTime();
         instance.health().awaitViewAge(liveWithin, atMost);
+        instance.reads().awaitSettings(atMost.minusNanos(instance.nanoTime() - beginNanos));
         return freshness();
     }
 
@@ -596,7 +592,7 @@ public final class Confab implements AutoCloseable {
     }
 
     /**
-     * Waits until this node sees what the giver of the token saw, or wrote; pulls what it misses.
+     * Waits until this node sees what the giver of the token saw, or wrote, by maps, settings and flags; pulls what it misses.
      *
      * @return a future of this node's revision, at once where it is that new already. It fails with {@link
      *     dev.confab.model.StaleViewException} where it is not that new in time; with {@link

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -138,12 +139,14 @@ record NamespaceImport(
                 () -> Duration.ofNanos(Math.max(0, deadlineNanos + encryption.spentNanos() - node.nanoTime()));
         IntFunction<CompletableFuture<Outcome>> attempt =
                 looks -> node.writes().write(by, command(looks), left.get(), encryption);
-        return new Attempts(
+        CompletableFuture<Outcome> written = new Attempts(
                         namespace,
                         attempt,
                         () -> left.get().isZero(),
                         node.calls().steps())
                 .next(1);
+        Set<String> keys = mode == ImportMode.REPLACE ? Set.of() : values.keySet();
+        return node.settingWaits().afterWrite(written, () -> Map.of(namespace, keys), deadline);
     }
 
     /** Makes attempts until one does not meet a conflict. Immutable. */

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +80,8 @@ final class Renumbering {
     }
 
     CompletableFuture<Outcome> commit() {
-        return context.answer(by -> attempt(by, 1));
+        Map<String, Set<String>> keys = Map.of(list.namespace(), Set.of(list.name(), ListKeys.whole(list.name())));
+        return context.answer(by -> node.settingWaits().afterWrite(attempt(by, 1), () -> keys, context.deadline()));
     }
 
     /** Voters can check only that the whole namespace is unchanged, so this tries again after a change of other keys. */

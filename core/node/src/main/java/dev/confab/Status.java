@@ -162,7 +162,7 @@ public record Status(
         Status status = new Status(
                 instance.name().name(),
                 cluster.map(view -> view.self().address().toString()).orElse(""),
-                instance.isReady(),
+                instance.isReadyForApplication(),
                 cluster.filter(ClusterView::isVoter).isPresent(),
                 cluster.stream()
                         .flatMap(view -> view.voters().stream())

@@ -112,7 +112,7 @@ record WriteContext(
 
     /** Returns a future for the node's own steps; see {@link Node#calls}. Call it on the application's thread, as {@link #request}. */
     CompletableFuture<Outcome> write(Command command) {
-        return request(by -> node().writes().write(by, command, deadline, encryption()));
+        return request(by -> node().write(by, command, deadline, encryption()));
     }
 
     /** As {@link #write}, with a future for the application. */

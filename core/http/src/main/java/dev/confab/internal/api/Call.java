@@ -18,6 +18,7 @@ import dev.confab.internal.http.Response;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.node.Node;
+import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.state.KeyOrder;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.OrderRecords;
@@ -166,12 +167,18 @@ final class Call {
         return other.equals(position(other.revision()));
     }
 
+    /** Blocks until the replica has all that was committed before. The settings of the node's application do not count. */
+    void sync() {
+        node().syncReplica(NodeAccess.CONFAB.get().writeDeadline(confab())).join();
+    }
+
     /** Returns a future that completes when this node has reached that position. */
     CompletableFuture<Long> whenAtLeast(Token other) {
         if (other.cluster() != position.cluster()) {
             throw otherEpoch(other);
         }
-        return confab().awaitAtLeast(other, timeout())
+        return node().calls()
+                .answer(() -> node().awaitReplica(other, timeout()))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         Failures.unwrap(failure) instanceof IndeterminateWriteException ? otherEpoch(other) : failure));
     }

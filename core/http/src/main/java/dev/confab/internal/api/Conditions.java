@@ -68,7 +68,7 @@ record Conditions(Call call, Optional<String> ifMatch, Optional<String> ifNoneMa
         }
         return ifMatch.map(header -> {
             if (header.equals(ANY)) {
-                call.confab().sync().join();
+                call.sync();
             }
             tags(header)
                     .max(Comparator.comparing(call::isOfThisEpoch).thenComparingLong(Token::revision))
@@ -100,7 +100,7 @@ record Conditions(Call call, Optional<String> ifMatch, Optional<String> ifNoneMa
         if (!ifMatch.equals(Optional.of(ANY)) || ifNoneMatch.isPresent()) {
             return revision();
         }
-        call.confab().sync().join();
+        call.sync();
         call.refresh();
         if (call.state().namespace(namespace).revision() == 0) {
             throw failed();

@@ -22,7 +22,7 @@ final class NodeOperations {
 
     static Record head(Call call) {
         if (call.query().is("sync")) {
-            call.confab().sync().join();
+            call.sync();
         }
         Boolean hasHistory = call.query().is("history") ? call.confab().awaitHistory(call.timeout()) : null;
         call.refresh();

@@ -46,7 +46,7 @@ final class QuotaOperations {
         String prefix = call.query().part("namespace");
         Write write = Write.byAdministrator(call, Quotas.above(prefix));
         Map<String, Long> given = call.body(QuotaBody.class).max();
-        call.confab().sync().join();
+        call.sync();
         call.refresh();
         Quota quota = call.state().census().quotas().getOrDefault(prefix, Quota.standard());
         for (Map.Entry<String, Long> max : given.entrySet()) {

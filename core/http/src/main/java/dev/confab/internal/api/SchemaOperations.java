@@ -106,7 +106,7 @@ final class SchemaOperations {
     /** The rules to keep are read from this node, so it must have all that the client has written before. */
     private static long synced(Call call) {
         if (!call.query().is("dryRun")) {
-            call.confab().sync().join();
+            call.sync();
             call.refresh();
         }
         return call.state().revision();

@@ -130,7 +130,7 @@ final class Write {
                     "the list of changed namespaces and schemas",
                     "split it, as with confab plan --in");
         } else if (named.size() > max) {
-            call.confab().sync().join();
+            call.sync();
             call.refresh();
         }
         requireUnchanged(named, revision);

@@ -90,8 +90,7 @@ public final class Client extends Instance {
         this.liveness = new Liveness(threads.supervisor(), () -> false, new SplittableRandom(), System::nanoTime);
         this.missingLayers = new MissingLayers(this, local.replica(), new ServedLayers(health));
         this.overrideLog = new OverrideLog(reads, readiness, threads.checks());
-        this.tokens = new TokenBarrier(
-                local.replica(), new CatchUpFetches(fetcher, local.replica(), threads), threads, this::shown);
+        this.tokens = new TokenBarrier(local.replica(), new CatchUpFetches(fetcher, local.replica(), threads), threads);
         this.listenerWaits = new ListenerWaits(name().name(), atMost -> fetchNow(), reads);
     }
 
@@ -136,15 +135,12 @@ public final class Client extends Instance {
         }
     }
 
-    /** Completes when the application can read that revision. On the loop. */
-    private CompletableFuture<Void> shown(long revision) {
-        return local.view().whenShown().thenCompose(done -> {
-            reads.liftBundle();
-            return trials.whenTaken().thenCompose(taken -> reads.settings().shown(revision));
-        });
+    @Override
+    protected CompletableFuture<Void> whenCandidatesTaken() {
+        return trials.whenTaken();
     }
 
-    /** Returns the revision of the node that answers, once the application can read it. */
+    /** Returns the revision of the node that answers, once maps show it. */
     private CompletableFuture<Long> fetchNow() {
         CompletableFuture<Void> fetched = new CompletableFuture<>();
         Runnable fetch = () -> {
@@ -161,7 +157,7 @@ public final class Client extends Instance {
         return fetched.thenComposeAsync(
                 done -> {
                     long revision = local.replica().state().revision();
-                    return shown(revision).thenApply(shown -> revision);
+                    return whenInMaps().thenApply(shown -> revision);
                 },
                 threads.loop());
     }
@@ -267,7 +263,7 @@ public final class Client extends Instance {
 
     @Override
     public CompletableFuture<Long> awaitAtLeast(Token token, Duration atMost) {
-        return tokens.await(token, atMost);
+        return tokens.await(token, atMost, this::whenInSettings);
     }
 
     /** Idempotent. Takes no longer than {@code closeWithin}. */

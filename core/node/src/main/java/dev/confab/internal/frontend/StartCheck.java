@@ -27,14 +27,17 @@ public final class StartCheck {
     }
 
     public boolean isReady() {
-        if (!isOver && node.isReady() && (node.health().isLive() || hasWaitedLongEnough())) {
+        if (!isOver && node.isReadyForApplication() && (node.health().isLive() || hasWaitedLongEnough())) {
             isOver = true;
         }
         return isOver && node.reads().beans().isReady();
     }
 
     public String waitsFor() {
-        return isOver ? "the start of its application" : node.waitsFor();
+        if (isOver) {
+            return "the start of its application";
+        }
+        return node.isReady() && !node.isReadyForApplication() ? "the decoders of its settings" : node.waitsFor();
     }
 
     private boolean hasWaitedLongEnough() {

@@ -7,11 +7,13 @@ import dev.confab.internal.replica.OpenedState;
 import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.settings.SettingBarrier;
 import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.State;
 import dev.confab.internal.watch.WatchHub;
 import dev.confab.model.VersionedValue;
 import dev.confab.sealing.SealedException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -19,7 +21,7 @@ import java.util.function.BiConsumer;
 
 /**
  * What an application reads on a node, and who is told of it: the state that is shown, layers over it, then settings, then watches.
- * Each shows a commit before the next hears of it. Thread-safe, but for what belongs to the node loop.
+ * Settings may lag, so whoever is told of a revision waits at their {@link SettingBarrier} first. Thread-safe, but for what belongs to the node loop.
  */
 public final class ReadPath implements Steppable {
 
@@ -30,6 +32,7 @@ public final class ReadPath implements Steppable {
     private final LayeredViews views;
     private final SettingHub settings;
     private final WatchHub watches;
+    private final CompletableFuture<Void> firstShown;
     private final BeanContainers beans = new BeanContainers();
 
     public ReadPath(String node, LocalState local, NodeThreads threads) {
@@ -50,8 +53,15 @@ public final class ReadPath implements Steppable {
                 threads.listeners(),
                 System::nanoTime);
         this.watches = WatchHub.over(
-                overlay, stable.replica(), threads.listeners(), System::nanoTime, WatchHub.SUBSCRIPTIONS_MAX);
+                overlay,
+                stable.replica(),
+                threads.listeners(),
+                settings.barrier()::whenShown,
+                System::nanoTime,
+                WatchHub.SUBSCRIPTIONS_MAX);
         views.observe(watches);
+        this.firstShown =
+                stable.ownConfiguration().thenCompose(done -> settings.barrier().whenShown());
     }
 
     /** The state that counts for the application, with the sealed values decrypted that this node can open. */
@@ -120,9 +130,38 @@ public final class ReadPath implements Steppable {
         return beans;
     }
 
-    /** The replica has a configuration of its own. On the loop. */
-    public void liftBundle() {
-        stable.liftBundle();
+    /** Returns a future that completes when maps show all that the replica has now, decrypted and in place of a bundle. On the loop. */
+    public CompletableFuture<Void> whenCaughtUp() {
+        return stable.whenShown().thenRun(stable::liftBundle);
+    }
+
+    /** Whether maps show a copy from the disk, or have caught up. Until then a new node replays the past. */
+    public boolean hasOwnConfiguration() {
+        return stable.ownConfiguration().isDone();
+    }
+
+    /** Whether settings and flags have shown such a configuration too, or the application has stopped waiting for them. */
+    public boolean hasShownOwnConfiguration() {
+        return firstShown.isDone();
+    }
+
+    /** Runs the action when {@link #hasShownOwnConfiguration} becomes true, or at once. It must not block. */
+    public void onOwnConfigurationShown(Runnable action) {
+        var unused = firstShown.whenComplete((done, failure) -> action.run());
+    }
+
+    /** Whether there are values to serve, however old: a bundle, or a configuration of its own. */
+    public boolean hasValues() {
+        return stable.hasBundle() || hasShownOwnConfiguration();
+    }
+
+    /** As {@link SettingHub#awaitShown(Duration)}. */
+    public void awaitSettings(Duration atMost) {
+        boolean isOwn = hasOwnConfiguration();
+        settings.awaitShown(atMost);
+        if (isOwn) {
+            firstShown.complete(null);
+        }
     }
 
     /** Calls the action for each listener, with a future that completes when that was told of all up to that revision. */

@@ -26,6 +26,7 @@ public final class StableView {
     private final Replica replica;
     private final @Nullable OpenedReplica opened;
     private final @Nullable BundleThenReplica bundle;
+    private final CompletableFuture<Void> ownConfiguration = new CompletableFuture<>();
     private volatile @Nullable OpenedState bundled; // null once it is lifted
 
     /** Reads the bundle, and decrypts what is to be shown first, in the caller's thread. */
@@ -41,6 +42,9 @@ public final class StableView {
         OpenedState shipped = readBundle(options);
         this.bundled = shipped;
         this.bundle = shipped == null ? null : BundleThenReplica.over(replica(), shipped.shown());
+        if (replica.state().revision() > 0) {
+            ownConfiguration.complete(null);
+        }
     }
 
     /** The bundle is read in any case: whether it can be used must not depend on what is on this disk. */
@@ -102,6 +106,14 @@ public final class StableView {
                 bundled = null;
             }
         }
+        if (replica.state().revision() > 0) {
+            ownConfiguration.complete(null);
+        }
+    }
+
+    /** Completes when this shows a copy from the disk, or has caught up. Until then it shows a bundle, nothing, or the past. */
+    CompletableFuture<Void> ownConfiguration() {
+        return ownConfiguration;
     }
 
     /** Names private keys that do not fit, and values that they do not open. */

@@ -6,8 +6,10 @@ import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.Readiness;
+import dev.confab.internal.state.Command;
 import dev.confab.internal.state.State;
 import dev.confab.internal.voters.NodeContext;
+import dev.confab.internal.write.Requester;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.ClosedException;
 import dev.confab.model.Outcome;
@@ -54,10 +56,10 @@ record InitialSync(
         new InitialSync(context.options(), local, writer, context.threads(), context.readiness(), peers).begin();
     }
 
-    /** Asks the leader for its revision. */
+    /** Asks the leader for its revision. The application is about to start, so this waits for its candidates too. */
     static CompletableFuture<Outcome> sync(NodeOptions options, Writer writer) {
         Duration leaderMax = options.electionTimeout().multipliedBy(ELECTIONS_MAX);
-        return writer.sync(leaderMax);
+        return writer.write(new Requester(options.node().name(), ""), new Command.Sync(), leaderMax);
     }
 
     void begin() {

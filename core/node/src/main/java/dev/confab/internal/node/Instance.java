@@ -91,11 +91,29 @@ public abstract class Instance implements AutoCloseable {
     public abstract void awaitListeners(Duration atMost);
 
     /**
-     * Waits until the view has come to that place.
+     * Waits until the application reads that place, by its settings too.
      *
      * @throws IllegalArgumentException if it is another cluster's
      */
     public abstract CompletableFuture<Long> awaitAtLeast(Token token, Duration atMost);
+
+    /** Completes when this shows the candidates that it is to have, or has waited too long for that. On the loop. */
+    protected abstract CompletableFuture<Void> whenCandidatesTaken();
+
+    /** Completes when maps show all that the replica has now, and the candidates. On the loop. */
+    protected final CompletableFuture<Void> whenInMaps() {
+        return reads.whenCaughtUp().thenCompose(done -> whenCandidatesTaken());
+    }
+
+    /** Completes when settings show that revision of the replica too. On the loop. */
+    protected final CompletableFuture<Void> whenInSettings(long revision) {
+        return whenInMaps().thenCompose(done -> reads.settings().barrier().whenShown(revision));
+    }
+
+    /** As {@link #isReady}, which is for Confab's own parts; the application also needs its settings. */
+    public final boolean isReadyForApplication() {
+        return isReady() && reads.hasShownOwnConfiguration();
+    }
 
     @Override
     public abstract void close();

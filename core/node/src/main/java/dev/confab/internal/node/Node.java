@@ -42,10 +42,13 @@ import dev.confab.internal.voters.VoterAdmin;
 import dev.confab.internal.voters.VoterLifecycle;
 import dev.confab.internal.write.BackupNotices;
 import dev.confab.internal.write.CheckedWrites;
+import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.LogTimeChecks;
 import dev.confab.internal.write.Requester;
+import dev.confab.internal.write.SettingWaits;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.ClosedException;
+import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
 import dev.confab.model.Token;
 import dev.confab.rollout.HealthCheck;
@@ -123,7 +126,7 @@ public final class Node extends Instance {
                 new VoterReleases(context, network.survey, applications.nodes(), this::ownLedger, System::nanoTime);
         this.rollouts = new NodeRollouts(
                 context, reads, applications, releases, () -> voting.join().isVoting(), System::nanoTime);
-        this.writing = new Writing(context, reads, random, this::allShown);
+        this.writing = new Writing(context, reads, random, this::whenShown);
         this.agreement = new Agreement(context, local, network, random);
         voting.complete(agreement.lifecycle);
         this.voterAdmin =
@@ -191,10 +194,13 @@ public final class Node extends Instance {
         return agreement.protocol.ledger();
     }
 
-    /** What a write waits for when the replica has reached its decision: decryption, candidates, settings. On the loop. */
-    private CompletableFuture<Void> allShown(long revision) {
-        CompletableFuture<Void> opened = local.view().whenShown();
-        return opened.isDone() ? rollouts.allShown(revision) : opened.thenCompose(done -> rollouts.allShown(revision));
+    private CompletableFuture<Void> whenShown(Writer.Reach reach) {
+        return reach == Writer.Reach.CANDIDATES ? whenInMaps() : reads.whenCaughtUp();
+    }
+
+    @Override
+    protected CompletableFuture<Void> whenCandidatesTaken() {
+        return rollouts.whenTaken();
     }
 
     private static Supplier<HealthAnswer> healthAnswers(
@@ -451,7 +457,7 @@ public final class Node extends Instance {
 
     @Override
     public void awaitLiveStart(Duration liveMax, Duration atMost) {
-        nodeHealth.awaitLiveStart(liveMax, atMost, within -> write(name().name(), "", new Command.Sync(), within));
+        nodeHealth.awaitLiveStart(liveMax, atMost, this::syncMaps);
     }
 
     /** The revision at a time that somebody read from a clock; see {@link LogTimeChecks#revisionAt}. */
@@ -467,12 +473,48 @@ public final class Node extends Instance {
 
     @Override
     public CompletableFuture<Long> awaitAtLeast(Token token, Duration atMost) {
-        return writing.tokens.await(token, atMost);
+        return writing.tokens.await(token, atMost, this::whenInSettings);
     }
 
-    /** Checks a command and hands it to the leader; see {@link CheckedWrites} and {@link Writer}. */
+    /** As {@link #awaitAtLeast}, for Confab's own parts: waits for no code of the application. */
+    public CompletableFuture<Long> awaitReplica(Token token, Duration atMost) {
+        return writing.tokens.await(token, atMost, revision -> reads.whenCaughtUp());
+    }
+
+    /** The application's sync: follows its earlier writes, and waits for its settings. */
+    public CompletableFuture<Long> sync(Duration deadline) {
+        return writing.settingWaits.afterSync(syncMaps(deadline).thenApply(synced -> requireReached(synced, deadline)));
+    }
+
+    /** A sync for Confab's own parts: waits for no code of the application. */
+    public CompletableFuture<Long> syncReplica(Duration deadline) {
+        return writing.writer.sync(deadline).thenApply(synced -> requireReached(synced, deadline));
+    }
+
+    private CompletableFuture<Outcome> syncMaps(Duration deadline) {
+        return writing.checked.write(new Requester(name().name(), ""), new Command.Sync(), deadline);
+    }
+
+    private long requireReached(Outcome synced, Duration deadline) {
+        long reached = reads.position().revision();
+        if (reached < synced.revision()) {
+            throw new NoQuorumException(
+                    "revision " + synced.revision() + " did not reach this node within " + deadline + "; it has "
+                            + reached,
+                    null);
+        }
+        return synced.revision();
+    }
+
+    /** Checks a command, hands it to the leader, and waits for its settings; see {@link CheckedWrites}, {@link Writer} and {@link SettingWaits}. */
+    public CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline, Encryption encryption) {
+        return writing.settingWaits.afterWrite(
+                writing.checked.write(by, command, deadline, encryption), command, deadline);
+    }
+
+    /** As the other, with this node's keys. */
     public CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline) {
-        return writing.checked.write(by, command, deadline);
+        return write(by, command, deadline, writing.checked.encryption());
     }
 
     /** As {@link #write(Requester, Command, Duration)}, without a token. */
@@ -480,7 +522,12 @@ public final class Node extends Instance {
         return write(new Requester(author, reason), command, deadline);
     }
 
-    /** How writes are checked and encrypted, for dry runs and previews. */
+    /** For a write of several attempts, which waits for its settings after the last one. */
+    public SettingWaits settingWaits() {
+        return writing.settingWaits;
+    }
+
+    /** How writes are checked and encrypted, for such attempts, dry runs and previews. */
     public CheckedWrites writes() {
         return writing.checked;
     }

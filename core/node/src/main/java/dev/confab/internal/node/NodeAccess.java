@@ -1,6 +1,7 @@
 package dev.confab.internal.node;
 
 import dev.confab.internal.access.ApiAccess;
+import java.time.Duration;
 
 /** What the integration of a framework needs of {@code Confab}. Internals must not name its package, so its types are objects here. */
 public interface NodeAccess {
@@ -11,6 +12,8 @@ public interface NodeAccess {
     Object startForBeans(Object options);
 
     Instance instance(Object confab);
+
+    Duration writeDeadline(Object confab);
 
     /** As {@link Instance#node}, which a client refuses. */
     default Node node(Object confab) {

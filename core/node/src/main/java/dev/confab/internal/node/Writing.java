@@ -13,12 +13,13 @@ import dev.confab.internal.write.ListenerWaits;
 import dev.confab.internal.write.NodeChecks;
 import dev.confab.internal.write.RecentView;
 import dev.confab.internal.write.Requester;
+import dev.confab.internal.write.SettingWaits;
 import dev.confab.internal.write.TokenBarrier;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.Outcome;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongFunction;
+import java.util.function.Function;
 
 /** The parts of a node that carry its writes to the leader, and wait until it shows them. Thread-safe. */
 final class Writing {
@@ -26,11 +27,12 @@ final class Writing {
     final CommandSender sender;
     final Writer writer;
     final CheckedWrites checked;
+    final SettingWaits settingWaits;
     final TokenBarrier tokens;
     final ListenerWaits listenerWaits;
 
-    /** The function returns a future of the moment at which this node shows a revision, as for {@link Writer}. */
-    Writing(NodeContext context, ReadPath reads, Random random, LongFunction<CompletableFuture<Void>> shown) {
+    /** @param shown as for {@link Writer} */
+    Writing(NodeContext context, ReadPath reads, Random random, Function<Writer.Reach, CompletableFuture<Void>> shown) {
         Replica replica = context.replica();
         NodeThreads threads = context.threads();
         CatchUp catchUp = new CatchUp.ByGossip(context.gossip(), context.route(), replica);
@@ -49,7 +51,8 @@ final class Writing {
         RecentView view = new RecentView(writer, replica, context.gossip().viewAge()::nanos, System::nanoTime);
         NodeChecks checks = new NodeChecks(context.options().keyring(), context.clock());
         this.checked = new CheckedWrites(writer, replica, checks, view, threads, System::nanoTime);
-        this.tokens = new TokenBarrier(replica, catchUp, threads, shown);
+        this.tokens = new TokenBarrier(replica, catchUp, threads);
+        this.settingWaits = new SettingWaits(reads.settings(), threads, System::nanoTime);
         String name = context.options().node().name();
         this.listenerWaits = new ListenerWaits(
                 name,

@@ -209,7 +209,7 @@ public final class CheckedWrites {
                 refuse(state, look);
             } else {
                 vitals.whenComplete(
-                        send(new Command.Sync()), (outcome, failure) -> later(() -> synced(outcome, failure)));
+                        writer.sync(by, left()), (outcome, failure) -> later(() -> synced(outcome, failure)));
             }
         }
 

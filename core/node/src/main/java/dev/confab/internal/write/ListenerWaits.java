@@ -22,7 +22,7 @@ public final class ListenerWaits {
     private final ReadPath reads;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    /** @param sync completes with the latest revision once that is shown, or fails within the given time */
+    /** @param sync completes with the latest revision once maps show it, or fails within the given time */
     public ListenerWaits(String node, Function<Duration, CompletableFuture<Long>> sync, ReadPath reads) {
         this.node = node;
         this.sync = sync;
@@ -35,6 +35,8 @@ public final class ListenerWaits {
         Map<CompletableFuture<Void>, Object> listeners = new LinkedHashMap<>();
         try {
             long revision = get(sync.apply(atMost), untilNanos);
+            CompletableFuture<Void> shown = reads.settings().barrier().whenShown(revision);
+            listeners.put(shown, "a decoder or function of a setting");
             reads.toldUpTo(revision, (listener, told) -> listeners.put(told, listener));
             CompletableFuture<Void> all =
                     CompletableFuture.allOf(listeners.keySet().toArray(CompletableFuture<?>[]::new));

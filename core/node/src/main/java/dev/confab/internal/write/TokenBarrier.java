@@ -28,8 +28,8 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who waits for this node's view to come to a token's place: not only the replica, but all that can be read, layers and settings
- * too. Thread-safe.
+ * Who waits for this node's view to come to a token's place: the replica, and then what the caller reads from it.
+ * Thread-safe.
  */
 public final class TokenBarrier implements ReplicaObserver {
 
@@ -41,7 +41,6 @@ public final class TokenBarrier implements ReplicaObserver {
     private final Replica replica;
     private final CatchUp catchUp;
     private final NodeThreads threads;
-    private final LongFunction<CompletableFuture<Void>> shown;
     private final NavigableMap<Place, Wait> waits = new TreeMap<>();
 
     /** Those whose place the replica has come to. */
@@ -61,15 +60,12 @@ public final class TokenBarrier implements ReplicaObserver {
         }
     }
 
-    private record Wait(Token token, CompletableFuture<Long> future) {}
+    private record Wait(Token token, LongFunction<CompletableFuture<Void>> shown, CompletableFuture<Long> future) {}
 
-    /** @param shown as for {@link Writer} */
-    public TokenBarrier(
-            Replica replica, CatchUp catchUp, NodeThreads threads, LongFunction<CompletableFuture<Void>> shown) {
+    public TokenBarrier(Replica replica, CatchUp catchUp, NodeThreads threads) {
         this.replica = replica;
         this.catchUp = catchUp;
         this.threads = threads;
-        this.shown = shown;
         replica.observe(this);
         threads.supervisor().addRepair(this::look);
     }
@@ -77,11 +73,12 @@ public final class TokenBarrier implements ReplicaObserver {
     /**
      * Waits, and pulls what is missing.
      *
+     * @param shown completes when the caller can read that revision; asked for on the loop once the replica has it, and cancelled at the deadline
      * @return a future of the view's revision, which completes as those of {@link Writer} do
      * @throws IllegalArgumentException where the token is of another cluster
      */
-    public CompletableFuture<Long> await(Token token, Duration atMost) {
-        Wait wait = new Wait(token, new CompletableFuture<>());
+    public CompletableFuture<Long> await(Token token, Duration atMost, LongFunction<CompletableFuture<Void>> shown) {
+        Wait wait = new Wait(token, shown, new CompletableFuture<>());
         requireThisCluster(token, replica.state());
         Place place = enter(wait);
         if (place != null) {
@@ -228,7 +225,7 @@ public final class TokenBarrier implements ReplicaObserver {
     }
 
     private void complete(Wait wait, long revision) {
-        CompletableFuture<Void> all = shown.apply(wait.token.revision());
+        CompletableFuture<Void> all = wait.shown.apply(revision);
         wait.future.whenComplete((told, failure) -> all.cancel(false)); // at its deadline
         all.whenComplete((nothing, failure) -> {
             if (failure == null) {

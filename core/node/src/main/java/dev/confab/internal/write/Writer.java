@@ -26,13 +26,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongFunction;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The way of a write on the node that makes it: to the leader by command sender, and, once it is decided, into this node's replica
- * before the caller hears of it. So a node always reads its own writes. Thread-safe.
+ * before the caller hears of it. So a node always reads its own writes; {@link SettingWaits} does the same for its settings. Thread-safe.
  */
 public final class Writer {
 
@@ -45,9 +45,17 @@ public final class Writer {
     private final NodeThreads threads;
     private final Vitals vitals;
     private final LongSupplier nanoTime;
-    private final LongFunction<CompletableFuture<Void>> shown;
+    private final Function<Reach, CompletableFuture<Void>> shown;
     private final Set<Written> open = ConcurrentHashMap.newKeySet();
     private volatile Notices notices = (command, outcome, done) -> done.complete(outcome);
+
+    /** What maps must show before the caller is answered. */
+    public enum Reach {
+        /** The replica's state, decrypted. No code of the application can delay that. */
+        STABLE_VALUES,
+        /** Those, and the candidates that this node is to have. */
+        CANDIDATES
+    }
 
     /** The last step of a write that was decided. */
     public interface Notices {
@@ -56,8 +64,7 @@ public final class Writer {
     }
 
     /**
-     * @param shown completes when this node shows what that revision changed, its settings too; asked for on the loop when the
-     *     replica has reached it, before the caller is told
+     * @param shown completes when maps show what the replica has now; asked for on the loop, and cancelled at the deadline
      */
     public Writer(
             CommandSender commandSender,
@@ -65,7 +72,7 @@ public final class Writer {
             CatchUp catchUp,
             NodeThreads threads,
             LongSupplier nanoTime,
-            LongFunction<CompletableFuture<Void>> shown) {
+            Function<Reach, CompletableFuture<Void>> shown) {
         this.commandSender = commandSender;
         this.replica = replica;
         this.catchUp = catchUp;
@@ -81,20 +88,29 @@ public final class Writer {
         notices = last;
     }
 
-    /** Asks the leader for its revision, in the name of this node, and waits for the replica as a write does. */
+    /** A sync of Confab's own: asks the leader for its revision, in the name of this node, and waits only for the replica. */
     public CompletableFuture<Outcome> sync(Duration deadline) {
-        return write(new Requester(replica.node().name(), ""), new Command.Sync(), deadline);
+        return sync(new Requester(replica.node().name(), ""), deadline);
+    }
+
+    /** As {@link #sync(Duration)}, on behalf of a caller. */
+    CompletableFuture<Outcome> sync(Requester by, Duration deadline) {
+        return write(by, new Command.Sync(), deadline, Reach.STABLE_VALUES);
     }
 
     /** Returns a future that completes on threads of this node, for its own steps only; see {@link ApplicationCalls}. */
     public CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline) {
+        return write(by, command, deadline, Reach.CANDIDATES);
+    }
+
+    private CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline, Reach reach) {
         Optional<RuntimeException> unsupported =
                 unsupported(command, replica.state().settings());
         if (unsupported.isPresent()) {
             return CompletableFuture.failedFuture(unsupported.get());
         }
         Cause cause = new Cause(by.author(), replica.node().name(), by.reason());
-        Written written = new Written(command, nanoTime.getAsLong(), deadline);
+        Written written = new Written(command, reach, nanoTime.getAsLong(), deadline);
         CompletableFuture<Answer> answered =
                 commandSender.submit(cause, by.token(), command, deadline); // throws for bad texts
         threads.watchdog().watch(written.told, deadline, Writer::overdue);
@@ -177,18 +193,17 @@ public final class Writer {
         if (written.command instanceof Command.Sync && decision instanceof Decision.Decided) {
             catchUp.confirmed(written.epoch, decision.revision(), written.submittedNanos);
         }
-        awaitSettings(written, decision);
+        awaitShown(written, decision);
     }
 
-    /** The writer reads what it wrote by its settings too, which may still be at it. */
-    private void awaitSettings(Written written, Decision decision) {
-        CompletableFuture<Void> settings = shown.apply(decision.revision());
-        if (settings.isDone()) {
+    private void awaitShown(Written written, Decision decision) {
+        CompletableFuture<Void> values = shown.apply(written.reach);
+        if (values.isDone()) {
             tell(written, decision, true);
             return;
         }
-        SerialExecutor.Timer timer = threads.later(left(written), () -> settings.cancel(false));
-        vitals.whenComplete(settings, (nothing, failure) -> {
+        SerialExecutor.Timer timer = threads.later(left(written), () -> values.cancel(false));
+        vitals.whenComplete(values, (nothing, failure) -> {
             timer.cancel();
             tell(written, decision, failure == null);
         });
@@ -234,12 +249,14 @@ public final class Writer {
 
         private final CompletableFuture<Outcome> told = new CompletableFuture<>();
         private final Command command;
+        private final Reach reach;
         private final long submittedNanos;
         private long deadlineNanos; // confined to the loop once it is answered
         private volatile @Nullable Decision decision;
         private volatile Epoch epoch = Epoch.NONE;
 
-        private Written(Command command, long submittedNanos, Duration deadline) {
+        private Written(Command command, Reach reach, long submittedNanos, Duration deadline) {
+            this.reach = reach;
             this.command = command;
             this.submittedNanos = submittedNanos;
             this.deadlineNanos = submittedNanos + deadline.toNanos();

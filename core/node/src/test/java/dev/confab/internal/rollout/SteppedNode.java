@@ -41,7 +41,7 @@ final class SteppedNode {
 
     SteppedNode() {
         overlay.observe(views);
-        watches = WatchHub.over(overlay, replica, listeners, () -> 0, 100);
+        watches = WatchHub.over(overlay, replica, listeners, settings.barrier()::whenShown, () -> 0, 100);
         views.observe(watches);
         CandidateFaults recorder = (id, fault) -> faults.add(id + " " + fault);
         settings.reportTo(recorder);

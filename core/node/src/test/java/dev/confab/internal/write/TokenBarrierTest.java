@@ -53,7 +53,7 @@ final class TokenBarrierTest {
     private final AtomicReference<CompletableFuture<Void>> shown =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
     private final List<Long> askedFor = new CopyOnWriteArrayList<>();
-    private final TokenBarrier waits = new TokenBarrier(replica, new Supply(), threads, this::shown);
+    private final TokenBarrier waits = new TokenBarrier(replica, new Supply(), threads);
     private StateMachine machine = new StateMachine();
     private long sequence;
 
@@ -67,6 +67,10 @@ final class TokenBarrierTest {
         public void missing(long revision) {
             pulled.add(revision);
         }
+    }
+
+    private CompletableFuture<Long> waitFor(Token token, Duration atMost) {
+        return waits.await(token, atMost, this::shown);
     }
 
     private CompletableFuture<Void> shown(long revision) {
@@ -86,8 +90,8 @@ final class TokenBarrierTest {
         offer(found());
         Token token = Tokens.of(machine.state());
 
-        assertThat(waits.await(token, LONG).get(20, TimeUnit.SECONDS)).isEqualTo(1);
-        assertThat(waits.await(Token.NOWHERE, LONG).get(20, TimeUnit.SECONDS)).isEqualTo(1);
+        assertThat(waitFor(token, LONG).get(20, TimeUnit.SECONDS)).isEqualTo(1);
+        assertThat(waitFor(Token.NOWHERE, LONG).get(20, TimeUnit.SECONDS)).isEqualTo(1);
     }
 
     /** Proves that whoever waited reads by settings, too, what the token's giver saw: also where the commit was there before. */
@@ -98,11 +102,11 @@ final class TokenBarrierTest {
         Commit first = found();
         Token token = Tokens.of(machine.state());
 
-        CompletableFuture<Long> before = waits.await(token, LONG);
+        CompletableFuture<Long> before = waitFor(token, LONG);
         offer(first);
-        CompletableFuture<Long> after = waits.await(token, LONG);
+        CompletableFuture<Long> after = waitFor(token, LONG);
         onLoop(() -> {});
-        CompletableFuture<Long> hasty = waits.await(token, Duration.ofMillis(50));
+        CompletableFuture<Long> hasty = waitFor(token, Duration.ofMillis(50));
 
         assertThat(failure(hasty)).isInstanceOf(StaleViewException.class);
         assertThat(askedFor).containsOnly(1L);
@@ -117,7 +121,7 @@ final class TokenBarrierTest {
     void shouldFailWhoWaitsForWhatIsNotShownWhenTheNodeCloses() {
         shown.set(new CompletableFuture<>());
         offer(found());
-        CompletableFuture<Long> waiting = waits.await(Tokens.of(machine.state()), LONG);
+        CompletableFuture<Long> waiting = waitFor(Tokens.of(machine.state()), LONG);
         onLoop(() -> {});
 
         waits.close();
@@ -131,7 +135,7 @@ final class TokenBarrierTest {
         Commit second = put("a");
         Commit third = put("b");
 
-        CompletableFuture<Long> seen = waits.await(Tokens.of(machine.state()), LONG);
+        CompletableFuture<Long> seen = waitFor(Tokens.of(machine.state()), LONG);
         onLoop(() -> assertThat(pulled).containsExactly(3L));
         offer(second);
         assertThat(seen).isNotDone();
@@ -148,7 +152,7 @@ final class TokenBarrierTest {
         recover(unrecovered);
         Token after = Tokens.of(machine.state());
 
-        CompletableFuture<Long> seen = waits.await(after, LONG);
+        CompletableFuture<Long> seen = waitFor(after, LONG);
         assertThat(seen).isNotDone();
         onLoop(() -> replica.jump(machine.state()));
 
@@ -161,17 +165,17 @@ final class TokenBarrierTest {
         offer(found());
         Token first = Tokens.of(machine.state());
         Token unseen = new Token(first.cluster(), first.epochCounter(), first.epochMark(), 99);
-        CompletableFuture<Long> waiting = waits.await(unseen, LONG);
+        CompletableFuture<Long> waiting = waitFor(unseen, LONG);
         recover(machine.state());
         onLoop(() -> replica.jump(machine.state()));
 
         assertThat(failure(waiting))
                 .isInstanceOf(IndeterminateWriteException.class)
                 .hasMessageContaining("recovered");
-        assertThat(failure(waits.await(first, LONG))).isInstanceOf(IndeterminateWriteException.class);
+        assertThat(failure(waitFor(first, LONG))).isInstanceOf(IndeterminateWriteException.class);
         Token sameMark =
                 new Token(first.cluster(), 1, Tokens.of(machine.state()).epochMark(), 1);
-        assertThat(failure(waits.await(sameMark, LONG))).isInstanceOf(IndeterminateWriteException.class);
+        assertThat(failure(waitFor(sameMark, LONG))).isInstanceOf(IndeterminateWriteException.class);
     }
 
     @Test
@@ -180,7 +184,7 @@ final class TokenBarrierTest {
         Token own = Tokens.of(machine.state());
         Token other = new Token(own.cluster(), own.epochCounter(), own.epochMark() + 1, 1);
 
-        assertThat(failure(waits.await(other, LONG))).isInstanceOf(IndeterminateWriteException.class);
+        assertThat(failure(waitFor(other, LONG))).isInstanceOf(IndeterminateWriteException.class);
     }
 
     /** Proves that who waits on a node without a state is not left to the deadline, however far ahead the token is. */
@@ -190,8 +194,8 @@ final class TokenBarrierTest {
         Token own = Tokens.of(machine.state());
         Token other = new Token(own.cluster(), own.epochCounter(), own.epochMark() + 1, 99);
         Token ahead = new Token(own.cluster(), own.epochCounter(), own.epochMark(), 99);
-        CompletableFuture<Long> waiting = waits.await(other, LONG);
-        CompletableFuture<Long> patient = waits.await(ahead, LONG);
+        CompletableFuture<Long> waiting = waitFor(other, LONG);
+        CompletableFuture<Long> patient = waitFor(ahead, LONG);
 
         offer(first);
 
@@ -206,7 +210,7 @@ final class TokenBarrierTest {
         Token own = Tokens.of(machine.state());
         Token other = new Token(own.cluster() + 1, own.epochCounter(), own.epochMark(), 1);
 
-        assertThatThrownBy(() -> waits.await(other, LONG))
+        assertThatThrownBy(() -> waitFor(other, LONG))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("another cluster");
     }
@@ -217,7 +221,7 @@ final class TokenBarrierTest {
         Token own = Tokens.of(machine.state());
         Token ahead = new Token(own.cluster(), own.epochCounter(), own.epochMark(), 7);
 
-        assertThat(failure(waits.await(ahead, Duration.ofMillis(50))))
+        assertThat(failure(waitFor(ahead, Duration.ofMillis(50))))
                 .isInstanceOf(StaleViewException.class)
                 .hasMessageContaining("revision 7 of epoch 1")
                 .hasMessageContaining("it is at revision 1");
@@ -230,13 +234,13 @@ final class TokenBarrierTest {
         List<CompletableFuture<Long>> waiting = new ArrayList<>();
         for (int i = 0; i < TokenBarrier.WAITS_MAX; i++) {
             Token ahead = new Token(own.cluster(), own.epochCounter(), own.epochMark(), 7);
-            waiting.add(waits.await(ahead, LONG));
+            waiting.add(waitFor(ahead, LONG));
         }
         Token one = new Token(own.cluster(), own.epochCounter(), own.epochMark(), 7);
 
-        assertThat(failure(waits.await(one, LONG))).isInstanceOf(BoundExceededException.class);
+        assertThat(failure(waitFor(one, LONG))).isInstanceOf(BoundExceededException.class);
         waiting.get(0).cancel(false);
-        assertThat(waits.await(one, LONG)).isNotDone();
+        assertThat(waitFor(one, LONG)).isNotDone();
     }
 
     @Test
@@ -244,12 +248,12 @@ final class TokenBarrierTest {
         offer(found());
         Token own = Tokens.of(machine.state());
         Token ahead = new Token(own.cluster(), own.epochCounter(), own.epochMark(), 7);
-        CompletableFuture<Long> waiting = waits.await(ahead, LONG);
+        CompletableFuture<Long> waiting = waitFor(ahead, LONG);
 
         waits.close();
 
         assertThat(failure(waiting)).isInstanceOf(ClosedException.class);
-        assertThat(failure(waits.await(ahead, LONG))).isInstanceOf(ClosedException.class);
+        assertThat(failure(waitFor(ahead, LONG))).isInstanceOf(ClosedException.class);
     }
 
     private Commit found() {

@@ -157,6 +157,27 @@ public final class LayeredValues {
         return values;
     }
 
+    /** The keys that differ in any layer from earlier values of the same layers. Costs time in proportion to the keys of changed layers. */
+    @SuppressWarnings("ReferenceEquality")
+    public Set<String> touchedSince(LayeredValues before) {
+        Set<String> touched = new HashSet<>();
+        for (int at = 0; at < parts.size(); at++) {
+            if (parts.get(at) != before.parts.get(at)) {
+                addDiffering(parts.get(at), before.parts.get(at), touched);
+                addDiffering(before.parts.get(at), parts.get(at), touched);
+            }
+        }
+        return touched;
+    }
+
+    private static void addDiffering(Namespace one, Namespace other, Set<String> into) {
+        one.forEach((key, value) -> {
+            if (!value.equals(other.lookup(key))) {
+                into.add(key);
+            }
+        });
+    }
+
     /** The {@link OrderRecords} of the namespaces. The lists of two states are equal unless an order may differ. */
     public List<Namespace> orders() {
         List<Namespace> known = orders;

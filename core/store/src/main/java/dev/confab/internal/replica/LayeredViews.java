@@ -68,6 +68,9 @@ public final class LayeredViews implements ReplicaObserver {
 
         /** Candidates came or went, so no commit describes the step. */
         void onCandidates(LayeredView view, LayeredView.Step step);
+
+        /** It has heard of each view's step to that state, and no later observer has. Also called if there are no views. */
+        default void onStepEnd(State after) {}
     }
 
     /**
@@ -77,6 +80,11 @@ public final class LayeredViews implements ReplicaObserver {
     public LayeredViews(Supplier<State> state, Keyring keyring) {
         this.state = state;
         this.keyring = keyring;
+    }
+
+    /** What is read on this node now. During a step, the views may not show it yet. */
+    public State state() {
+        return state.get();
     }
 
     /** Adds an observer; it hears of what comes from now on. */
@@ -174,7 +182,7 @@ public final class LayeredViews implements ReplicaObserver {
     public void onApplied(State before, Commit commit, State after) {
         List<Candidates> changed = Candidates.changed(before, after);
         List<Candidates> forNode = Candidates.forNode(changed);
-        publish(steps(view -> view.apply(commit.changes(), changed, after)), observer -> (view, step) -> {
+        publish(after, steps(view -> view.apply(commit.changes(), changed, after)), observer -> (view, step) -> {
             if (Candidates.keys(forNode, view.layers().namespaces()).isEmpty()) {
                 observer.onApplied(view, commit, step);
             } else {
@@ -186,16 +194,17 @@ public final class LayeredViews implements ReplicaObserver {
     @Override
     public void onCandidates(State before, State after) {
         List<Candidates> changed = Candidates.changed(before, after);
-        publish(steps(view -> view.apply(List.of(), changed, after)), observer -> observer::onCandidates);
+        publish(after, steps(view -> view.apply(List.of(), changed, after)), observer -> observer::onCandidates);
     }
 
     @Override
     public void onJumped(State before, State after) {
-        publish(steps(view -> view.jump(after)), observer -> observer::onJumped);
+        publish(after, steps(view -> view.jump(after)), observer -> observer::onJumped);
     }
 
     /** After an {@code Error} these views get a jump, which begins for each observer at the values that it finished last. */
     private void publish(
+            State after,
             Map<LayeredView, LayeredView.Step> steps,
             Function<Observer, BiConsumer<LayeredView, LayeredView.Step>> notification) {
         observers.forEach(each -> steps.forEach(each.unfinished()::putIfAbsent));
@@ -208,6 +217,7 @@ public final class LayeredViews implements ReplicaObserver {
                 each.unfinished().remove(view);
             });
             each.unfinished().clear(); // of views that rest by now
+            each.observer().onStepEnd(after);
         });
     }
 

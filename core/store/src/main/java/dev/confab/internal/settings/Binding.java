@@ -165,10 +165,15 @@ final class Binding<T> extends SettingUpdater<T> {
      * @param from the first of the revisions that changed it, {@code to} the last
      */
     void changed(long from, long to) {
-        progress.changed(from, to, !isBusy());
-        if (recipe.isLight(view.present())) {
+        if (!isBusy()) {
+            progress.changed();
+        }
+        boolean isLight = recipe.isLight(view.present());
+        if (isLight) {
             coalescingTask.runHere(this::followAlone);
-        } else {
+        }
+        if (!isLight || isBusy()) {
+            hub.barrier().expectRun(this, from, to, hub.nanoTime().getAsLong());
             coalescingTask.ask();
         }
     }
@@ -215,14 +220,9 @@ final class Binding<T> extends SettingUpdater<T> {
         return coalescingTask.isBusy();
     }
 
-    /** Whether what that revision changed may not show yet. On the node loop. */
-    boolean isBehind(long revision) {
-        return isBusy() && progress.includes(revision);
-    }
-
-    /** Whether what that revision or an earlier one changed may not show yet. On the node loop. */
-    boolean isBehindAny(long revision) {
-        return isBusy() && progress.beginsBy(revision);
+    /** Whether a shortage has cut its last run short. */
+    boolean isRetrying() {
+        return coalescingTask.isRetrying();
     }
 
     /** Whether code of the application runs that makes it, or what follows from it. */
@@ -247,19 +247,15 @@ final class Binding<T> extends SettingUpdater<T> {
         return hub.refused().of(name(), value, new BindingError(recipe.name(), reason));
     }
 
-    /** A future that completes when what changed before shows; cancel it where nobody waits any more. */
-    CompletableFuture<Void> shown() {
-        return coalescingTask.afterNext();
-    }
-
     private void followAll() {
         progress.begin();
         try {
+            hub.barrier().onRunBegin(this);
             for (SettingUpdater<?> resting : waking) {
                 resting.rise();
                 waking.remove(resting);
             }
-            if (coalescingTask.isRetrying()) {
+            if (isRetrying()) {
                 followers().signalListeners();
             }
             if (!isResting()) {
@@ -270,6 +266,7 @@ final class Binding<T> extends SettingUpdater<T> {
             progress.end();
             first.complete(null);
         }
+        hub.barrier().onRunEnd(this);
     }
 
     /**

@@ -74,6 +74,14 @@ final class BindingIndex {
         return viewsOver(namespace).stream().flatMap(view -> in(view).stream()).toList();
     }
 
+    /** Those that one of these keys may change, which are given by namespace. No keys stand for the whole namespace. */
+    Set<Binding<?>> reading(Map<String, Set<String>> keys) {
+        Set<Binding<?>> interested = new LinkedHashSet<>();
+        keys.forEach((namespace, own) ->
+                viewsOver(namespace).forEach(view -> interested.addAll(own.isEmpty() ? in(view) : in(view, own))));
+        return interested;
+    }
+
     /** Those that ask for anything. */
     synchronized Set<Binding<?>> in(LayeredView view) {
         Set<Binding<?>> interested = new LinkedHashSet<>();

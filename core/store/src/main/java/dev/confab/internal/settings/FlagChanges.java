@@ -7,7 +7,6 @@ import dev.confab.internal.state.KeyGroups;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -57,22 +56,18 @@ public final class FlagChanges {
         this.byKey = inputs(view.present(), Map.of());
     }
 
-    /** Returns the sorted names of the flags that were added, removed or changed since the last call. Waits until bound flags are updated. */
+    /** Returns the sorted names of the flags that were added, removed or changed since the last call. Waits until flags and settings show them. */
     public List<String> take() {
         Map<String, Inputs> before = byKey;
         Map<String, Inputs> now = inputs(view.present(), before);
         SortedSet<String> keys = Stream.concat(before.keySet().stream(), now.keySet().stream())
                 .filter(key -> before.get(key) == null || !before.get(key).equals(now.get(key)))
                 .collect(Collectors.toCollection(TreeSet::new));
-        awaitBoundFlags(keys);
+        if (!keys.isEmpty()) {
+            hub.awaitShown();
+        }
         byKey = now;
         return keys.stream().map(FlagText::nameOf).toList();
-    }
-
-    private void awaitBoundFlags(Set<String> keys) {
-        hub.bindingIndex().in(view, keys).stream()
-                .filter(binding -> binding.recipe() instanceof FlagDefinition<?>)
-                .forEach(Binding::followAndWait);
     }
 
     private static Map<String, Inputs> inputs(LayeredValues values, Map<String, Inputs> before) {

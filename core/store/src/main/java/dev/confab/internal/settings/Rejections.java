@@ -121,7 +121,9 @@ final class Rejections {
 
     /** Says that something is not taken yet. */
     void late(Rejection late) {
-        tell(late, "the last good value stays, a thread dump shows what keeps it");
+        tell(
+                late,
+                "the last good value stays, and listeners and syncs no longer wait for it; a thread dump shows what keeps it");
     }
 
     private void tell(Rejection rejection, String advice) {

@@ -7,9 +7,11 @@ import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.LayeredViews;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seals;
 import dev.confab.internal.text.Log;
+import dev.confab.model.Outcome;
 import dev.confab.settings.Flag;
 import dev.confab.settings.Rejection;
 import dev.confab.settings.Setting;
@@ -23,23 +25,30 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * The settings of a node: makes them, and sees which of them a commit may change. Thread-safe, but for the observer's methods
- * and {@link #shown}, which belong to the node loop. What decodes in no time by our own code is decoded there; all else, and all
+ * and {@link #onTick}, which belong to the node loop. What decodes in no time by our own code is decoded there; all else, and all
  * code of the application, on threads of its own.
  */
 public final class SettingHub implements LayeredViews.Observer {
 
     /** How many settings a node keeps up to date beside those with listeners, and how many listeners these may have. */
     public static final int SETTINGS_MAX = 10_000;
+
+    /** Longer than any wait at the barrier on a healthy node: two runs of a setting, each until it is found late. */
+    public static final Duration SHOWN_MAX = Duration.ofSeconds(30);
 
     private static final long LOOK_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -56,7 +65,8 @@ public final class SettingHub implements LayeredViews.Observer {
     private final SettingListeners listeners;
     private final Rejections rejections;
     private final BeanRejections beans;
-    private final LaggingSettings laggingSettings = new LaggingSettings();
+    private final SettingBarrier barrier;
+    private final LateSettings late;
     private final CallTotals listenerCalls = new CallTotals();
     private volatile CandidateFaults faults = CandidateFaults.IGNORED;
     private long nextLookNanos; // confined to the node loop
@@ -84,6 +94,8 @@ public final class SettingHub implements LayeredViews.Observer {
         this.listeners = new SettingListeners(node, listeners, SETTINGS_MAX);
         this.rejections = new Rejections(node, commits, listeners);
         this.beans = new BeanRejections(rejections, this::faults);
+        this.barrier = new SettingBarrier(views::state);
+        this.late = new LateSettings(barrier, rejections);
         views.observe(this);
     }
 
@@ -150,10 +162,10 @@ public final class SettingHub implements LayeredViews.Observer {
     }
 
     private Stream<Rejection> rejected(Predicate<SettingUpdater<?>> isMeant) {
-        Stream<Rejection> late = laggingSettings.late().entrySet().stream()
+        Stream<Rejection> ofLate = late.present().entrySet().stream()
                 .filter(entry -> isMeant.test(entry.getKey()))
                 .map(Map.Entry::getValue);
-        return Stream.concat(rejections.present(isMeant).stream(), late);
+        return Stream.concat(rejections.present(isMeant).stream(), ofLate);
     }
 
     /** Where a framework reports what its beans do not take. */
@@ -188,17 +200,53 @@ public final class SettingHub implements LayeredViews.Observer {
                 .toList();
     }
 
-    /**
-     * A future that completes when all settings that this revision changed show that. A decoder that hangs holds up nobody who
-     * changed something else. Cancel it where nobody waits any more.
-     */
-    public CompletableFuture<Void> shown(long revision) {
-        return laggingSettings.shown(revision);
+    /** Says when the settings show a revision. */
+    public SettingBarrier barrier() {
+        return barrier;
     }
 
-    /** Whether the settings show all up to that revision, and their listeners were told and have returned. On the node loop. */
+    /**
+     * Returns a future that completes when the settings of a write show its outcome; see {@link SettingBarrier#whenWritten}. A decoder that
+     * hangs holds up no write of other keys.
+     *
+     * @param keys those of the write, by namespace, and none for a whole one; asked only if any setting lags
+     */
+    public CompletableFuture<Void> whenWritten(Outcome outcome, Supplier<Map<String, Set<String>>> keys) {
+        return barrier.whenWritten(outcome, () -> bindingIndex.reading(keys.get()));
+    }
+
+    /**
+     * Blocks until each setting shows all that can be read now or is late, or this node is closed. If that time is over first, it logs which
+     * settings are behind. An interrupt ends the wait, and stays set.
+     */
+    public void awaitShown(Duration atMost) {
+        long revision = views.state().revision();
+        try {
+            barrier.whenShown().get(Math.min(atMost.toNanos(), SHOWN_MAX.toNanos()), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException e) {
+            // closed
+        } catch (TimeoutException e) {
+            List<Binding<?>> behind = barrier.behind(revision);
+            if (!behind.isEmpty()) {
+                log.warn(
+                        "[{}] the wait is over, but {} and {} other settings are still being made and have older values; allow more time",
+                        node,
+                        behind.get(0),
+                        behind.size() - 1);
+            }
+        }
+    }
+
+    /** As {@link #awaitShown(Duration)}, for a caller without a time limit of its own. */
+    public void awaitShown() {
+        awaitShown(SHOWN_MAX);
+    }
+
+    /** Whether all settings, late ones too, show all up to that revision, and their listeners were told and have returned. On the node loop. */
     public boolean hasTold(long revision) {
-        return laggingSettings.haveShown(revision)
+        return barrier.behind(revision).isEmpty()
                 && listeners.settings().stream()
                         .allMatch(updater -> updater.followers().wereTold(revision));
     }
@@ -215,10 +263,11 @@ public final class SettingHub implements LayeredViews.Observer {
 
     /** Looks now and then which settings are late, and says so. On the node loop. */
     public void onTick() {
+        barrier.onStepEnd(views.state()); // in case a failure cut the last step short
         long now = nanoTime.getAsLong();
         if (now - nextLookNanos >= 0) {
             nextLookNanos = now + LOOK_NANOS;
-            laggingSettings.look(now).forEach(rejections::late);
+            late.check(now);
             kept.forgetGone();
             if (kept.takeHasRemoved()) {
                 LinkedRecords.forget(); // comparing their values has linked methods of the application's records
@@ -228,7 +277,7 @@ public final class SettingHub implements LayeredViews.Observer {
 
     /** How long from now no setting can become late. On the node loop. */
     public long nanosUntilDue() {
-        return laggingSettings.isEmpty() ? Long.MAX_VALUE : nextLookNanos - nanoTime.getAsLong();
+        return late.needsCheck() ? nextLookNanos - nanoTime.getAsLong() : Long.MAX_VALUE;
     }
 
     @Override
@@ -240,9 +289,27 @@ public final class SettingHub implements LayeredViews.Observer {
         }
     }
 
+    /** A client gets each change as a jump, and must not make all its settings again for it. */
     @Override
     public void onJumped(LayeredView view, LayeredView.Step step) {
-        changed(bindingIndex.in(view), 0, step.after().state().revision()); // it may repeat steps that were cut short
+        State before = step.before().state();
+        State after = step.after().state();
+        Set<Binding<?>> bindings = bindingIndex.in(view);
+        if (!barrier.isAt(before) || !standsForCommits(before, after)) { // it may repeat steps that were cut short
+            changed(bindings, 0, after.revision());
+        } else if (bindings.isEmpty() || isNewlySealed(step) || isReordered(step)) {
+            changed(bindings, before.revision() + 1, after.revision());
+        } else {
+            Set<String> touched = step.after().touchedSince(step.before());
+            changed(bindingIndex.in(view, touched), before.revision() + 1, after.revision());
+        }
+    }
+
+    private static boolean standsForCommits(State before, State after) {
+        return before.head().epoch().equals(after.head().epoch())
+                && before.revision() < after.revision()
+                && before.candidates().isEmpty()
+                && after.candidates().isEmpty();
     }
 
     /** Whoever waits for the commit that admitted this node waits for them too, and that may be an earlier one. */
@@ -250,6 +317,11 @@ public final class SettingHub implements LayeredViews.Observer {
     public void onCandidates(LayeredView view, LayeredView.Step step) {
         Set<Binding<?>> bindings = isReordered(step) ? bindingIndex.in(view) : bindingIndex.in(view, step.touched());
         changed(bindings, 0, step.after().state().revision());
+    }
+
+    @Override
+    public void onStepEnd(State after) {
+        barrier.onStepEnd(after);
     }
 
     private static boolean isReordered(LayeredView.Step step) {
@@ -264,16 +336,16 @@ public final class SettingHub implements LayeredViews.Observer {
                 && step.after().namespaces().stream().anyMatch(each -> after.covers(each) && !before.covers(each));
     }
 
-    private void changed(Set<Binding<?>> bindings, long from, long to) {
+    private static void changed(Set<Binding<?>> bindings, long from, long to) {
         for (Binding<?> binding : bindings) {
             binding.changed(from, to);
-            laggingSettings.add(binding);
         }
     }
 
     /** Takes no more listeners. Settings keep their values. Idempotent. */
     public void close() {
         listeners.close();
+        barrier.close();
     }
 
     CandidateFaults faults() {

@@ -4,12 +4,10 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a setting has yet to show, and since when it is being made. Revisions are confined to the node loop; else thread-safe. */
+/** Which thread makes a setting, and since when. Thread-safe. */
 final class SettingProgress {
 
     private final LongSupplier nanoTime;
-    private long shownFrom;
-    private long shownTo;
     private volatile @Nullable Thread maker;
     private volatile long steppedNanos; // when it was changed, or a run began or ended
 
@@ -17,21 +15,9 @@ final class SettingProgress {
         this.nanoTime = nanoTime;
     }
 
-    /** @param isFirst whether nothing else is yet to show */
-    void changed(long from, long to, boolean isFirst) {
-        if (isFirst) {
-            shownFrom = from;
-            steppedNanos = nanoTime.getAsLong();
-        }
-        shownTo = to;
-    }
-
-    boolean beginsBy(long revision) {
-        return shownFrom <= revision;
-    }
-
-    boolean includes(long revision) {
-        return shownFrom <= revision && revision <= shownTo;
+    /** An idle setting has changed. */
+    void changed() {
+        steppedNanos = nanoTime.getAsLong();
     }
 
     /** This thread begins to make it. */

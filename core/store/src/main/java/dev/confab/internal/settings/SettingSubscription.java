@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Brings a setting's newest value to one listener. Thread-safe; user code runs with no lock held. */
+/** Brings a setting's newest value to one listener, once all settings show that revision. Thread-safe; user code runs with no lock held. */
 final class SettingSubscription<T> implements Subscription {
 
     private static final Log log = Log.of(SettingSubscription.class);
@@ -25,6 +25,22 @@ final class SettingSubscription<T> implements Subscription {
     private SettingValue<T> heard; // confined to the turns
     private volatile @Nullable Told told;
     private volatile boolean isClosed;
+    private @Nullable Delivery<T> held; // guarded by this, as the next two; stays until the listener has returned
+    private @Nullable CompletableFuture<Void> nextTold;
+    private long toldRevision = -1; // up to which the listener knows the setting
+
+    /**
+     * A value on its way to the listener.
+     *
+     * @param revision the value is that of this revision, or of a later one
+     * @param shown completes when the listener may get it
+     * @param told completes when the listener has returned; null if nobody waits for that
+     */
+    private record Delivery<T>(
+            SettingValue<T> value,
+            long revision,
+            CompletableFuture<Void> shown,
+            @Nullable CompletableFuture<Void> told) {}
 
     /** @param own where the listener runs; null for the shared threads */
     SettingSubscription(
@@ -33,7 +49,7 @@ final class SettingSubscription<T> implements Subscription {
         this.listener = listener;
         this.hub = updater.binding().hub();
         this.heard = updater.current();
-        this.coalescingTask = new CoalescingTask(shared, own, this::tell, this::failed);
+        this.coalescingTask = new CoalescingTask(shared, own, this::deliver, this::failed);
     }
 
     /** The setting may have another value. */
@@ -43,13 +59,20 @@ final class SettingSubscription<T> implements Subscription {
 
     /** A future that completes when the listener was told of the value that the setting has now. */
     CompletableFuture<Void> toldNewest() {
-        return coalescingTask.afterNext();
+        CompletableFuture<Void> done;
+        synchronized (this) {
+            if (isClosed) {
+                return CompletableFuture.completedFuture(null);
+            }
+            done = nextTold = nextTold == null ? new CompletableFuture<>() : nextTold;
+        }
+        coalescingTask.ask();
+        return done.copy();
     }
 
-    /** Whether the listener was told of the value of that revision or a later one, and has returned. */
-    boolean wasTold(long revision) {
-        Told last = told;
-        return !coalescingTask.isBusy() || last != null && last.revision() > revision;
+    /** Whether the listener was told of the value of that revision or a later one, and has returned. Candidates may follow at a revision. */
+    synchronized boolean wasTold(long revision) {
+        return (held == null && !coalescingTask.isBusy()) || toldRevision > revision;
     }
 
     /** What the listener was told last; absent where it was told nothing yet. */
@@ -59,19 +82,80 @@ final class SettingSubscription<T> implements Subscription {
 
     @Override
     public void close() {
-        isClosed = true;
+        Delivery<T> open;
+        synchronized (this) {
+            isClosed = true;
+            open = held;
+        }
+        complete(open == null ? null : open.told());
+        complete(takeNextTold());
         coalescingTask.close();
         updater.forget(this);
     }
 
-    private void tell() {
+    private void deliver() {
         if (isClosed) {
             return; // reading the setting would reactivate it if it was closed too
         }
-        SettingValue<T> before = heard;
+        Delivery<T> earlier = held();
+        Delivery<T> delivery = earlier == null ? take() : earlier;
+        if (!delivery.shown().isDone() || delivery.shown().isCompletedExceptionally()) {
+            return;
+        }
+        tell(delivery.value());
+        complete(delivery.told());
+        synchronized (this) {
+            if (earlier != null) {
+                coalescingTask.ask(); // the turns since then have ignored newer values
+            }
+            toldRevision = delivery.revision();
+            held = null;
+        }
+    }
+
+    /** The value is fixed before the wait, or a setting that keeps changing would never be delivered. */
+    @SuppressWarnings("ReferenceEquality")
+    private Delivery<T> take() {
+        CompletableFuture<Void> waiter = takeNextTold();
+        long revision = hub.barrier().shownBy(updater.binding());
         SettingValue<T> now = updater.current();
+        CompletableFuture<Void> shown = now.value() == heard.value()
+                ? SettingBarrier.SHOWN
+                : hub.barrier().whenShown();
+        if (!shown.isDone()) {
+            var unused = shown.whenComplete((done, failure) -> coalescingTask.ask());
+        }
+        Delivery<T> delivery = new Delivery<>(now, revision, shown, waiter);
+        synchronized (this) {
+            held = delivery;
+        }
+        if (isClosed) {
+            complete(waiter);
+        }
+        return delivery;
+    }
+
+    private synchronized @Nullable Delivery<T> held() {
+        return held;
+    }
+
+    private synchronized @Nullable CompletableFuture<Void> takeNextTold() {
+        CompletableFuture<Void> waiter = nextTold;
+        nextTold = null;
+        return waiter;
+    }
+
+    private static void complete(@Nullable CompletableFuture<Void> waiter) {
+        if (waiter != null) {
+            waiter.complete(null);
+        }
+    }
+
+    private void tell(SettingValue<T> now) {
+        SettingValue<T> before = heard;
         boolean isReordered = before.value() != now.value() && updater.binding().isReordered(now.value());
-        if (!isClosed && (isReordered || !SafeEquality.areEqual(before.value(), now.value()))) {
+        boolean isOther = isReordered || !SafeEquality.areEqual(before.value(), now.value());
+        if (isOther && !isClosed) { // in this order: equals is code of the application, and may take long
             long start = hub.nanoTime().getAsLong();
             try {
                 listener.onChange(before.value(), now.value());

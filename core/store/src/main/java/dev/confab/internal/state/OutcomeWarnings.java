@@ -21,6 +21,15 @@ public final class OutcomeWarnings {
         }
     }
 
+    /** Gives the second outcome all that is attached to the first, and returns it. */
+    public static Outcome copy(Outcome from, Outcome to) {
+        attach(to, of(from));
+        if (isBackedUp(from)) {
+            markBackedUp(to);
+        }
+        return to;
+    }
+
     public static void markBackedUp(Outcome outcome) {
         BACKED_UP.attach((Record) outcome, true);
     }

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a mailbox to a listener: at most one task of it is on an executor at a time, so calls never overlap. Thread-safe;
- * user code runs with no lock held.
+ * Brings a mailbox to a listener: at most one task of it is on an executor at a time, so calls never overlap. An event waits until
+ * the settings show its revision, and holds no thread meanwhile. Thread-safe; user code runs with no lock held.
  */
 final class WatchSubscription implements Subscription {
 
@@ -42,6 +42,7 @@ final class WatchSubscription implements Subscription {
     private volatile @Nullable Told told;
     private final List<Waiter> waiters = new ArrayList<>();
     private volatile @Nullable Supplier<Optional<WatchEvent>> taken; // stays until the listener has returned
+    private @Nullable CompletableFuture<Void> shown; // what the taken event waits for; confined to the turns
 
     /** Somebody who waits until the listener was told of all up to that revision. */
     private record Waiter(long revision, CompletableFuture<Void> done) {}
@@ -145,18 +146,40 @@ final class WatchSubscription implements Subscription {
                 return;
             }
             try {
-                next.get().filter(event -> !isClosed()).ifPresent(this::tell);
+                Optional<WatchEvent> event = next.get();
+                if (event.isPresent() && !isShown(event.get())) {
+                    taken = () -> event;
+                    return;
+                }
+                event.filter(any -> !isClosed()).ifPresent(this::tell);
             } catch (RuntimeException e) {
                 log.error(
                         "[{}] an event for {} is lost; please report this", hub.node(), this, WithheldException.of(e));
             }
+            shown = null;
             taken = null;
         }
         task.ask();
     }
 
+    /** If not, another turn follows when it is. */
+    private boolean isShown(WatchEvent event) {
+        CompletableFuture<Void> awaited = shown;
+        if (awaited == null) {
+            awaited = hub.whenShown(event.revision());
+            if (!awaited.isDone()) {
+                var unused = awaited.whenComplete((done, failure) -> task.ask());
+            }
+            shown = awaited;
+        }
+        return awaited.isDone();
+    }
+
     private synchronized @Nullable Supplier<Optional<WatchEvent>> takeOrRest() {
-        Supplier<Optional<WatchEvent>> next = taken != null || mailbox == null ? taken : mailbox.take();
+        if (taken != null) {
+            return taken; // its listener has not heard of it, so no waiter is due
+        }
+        Supplier<Optional<WatchEvent>> next = mailbox == null ? null : mailbox.take();
         taken = next;
         Told last = told;
         // Candidates may follow at the revision that was told last.

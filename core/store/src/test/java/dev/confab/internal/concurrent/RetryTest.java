@@ -54,7 +54,8 @@ final class RetryTest {
     private final LayeredViews views = new LayeredViews(replica::state, Keyring.EMPTY);
     private final SettingHub settings =
             new SettingHub("n", views, revision -> Optional.empty(), executor, executor, now::get);
-    private final WatchHub watches = WatchHub.over(replica, replica, executor, now::get, 10);
+    private final WatchHub watches =
+            WatchHub.over(replica, replica, executor, settings.barrier()::whenShown, now::get, 10);
     private final List<String> heard = new ArrayList<>();
     private volatile boolean isHeapFull;
     private boolean isFailing = true;

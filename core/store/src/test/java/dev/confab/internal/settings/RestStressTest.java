@@ -125,7 +125,7 @@ final class RestStressTest {
             try {
                 for (int i = 1; !isOver; i++) {
                     replica.offer(history.update(new Operation.Put("shop", "number", "" + i)));
-                    hub.shown(replica.state().revision()).join();
+                    hub.barrier().whenShown(replica.state().revision()).join();
                     written = i;
                     if (i % 2 == 0) { // otherwise this thread would always be the one to wake them
                         settings.forEach(setting -> seen.count(read(setting)));

@@ -14,6 +14,7 @@ import dev.confab.internal.replica.ReplicaLimits;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Operation;
 import dev.confab.model.ClosedException;
+import dev.confab.model.Outcome;
 import dev.confab.settings.Rejection;
 import dev.confab.settings.Setting;
 import dev.confab.settings.ValueType;
@@ -22,6 +23,7 @@ import dev.confab.testing.Reachability;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -282,11 +284,11 @@ final class SettingFaultsTest {
         start(workers.poll());
         await(isHanging);
         // when
-        CompletableFuture<Void> own = hub.shown(revision);
+        CompletableFuture<Void> own = whenCommitShown(revision);
         put("other", "value");
         // then
         assertThat(own).isNotDone();
-        assertThat(hub.shown(replica.state().revision())).isDone();
+        assertThat(whenCommitShown(replica.state().revision())).isDone();
         // when
         own.cancel(false);
         end.countDown();
@@ -305,11 +307,15 @@ final class SettingFaultsTest {
         put("own", "2");
         long last = replica.state().revision();
         // when
-        List<CompletableFuture<Void>> waiting = List.of(hub.shown(last - 1), hub.shown(last));
+        List<CompletableFuture<Void>> waiting = List.of(whenCommitShown(last - 1), whenCommitShown(last));
         // then
         assertThat(waiting).noneMatch(CompletableFuture::isDone);
         run();
         assertThat(waiting).allMatch(CompletableFuture::isDone);
+    }
+
+    private CompletableFuture<Void> whenCommitShown(long revision) {
+        return hub.whenWritten(new Outcome.Committed(revision, true), Map::of);
     }
 
     /** Proves that no lock is held while a value of the application is asked whether it equals another. */

@@ -268,14 +268,14 @@ class SettingHubTest {
         // then
         assertThat(decoded).isEmpty();
         assertThat(own.get()).isEqualTo("none");
-        CompletableFuture<Void> shown = hub.shown(replica.state().revision());
+        CompletableFuture<Void> shown = hub.barrier().whenShown(replica.state().revision());
         assertThat(shown).isNotDone();
         // when
         run();
         // then
         assertThat(own.get()).isEqualTo("VALUE");
         assertThat(shown).isDone();
-        assertThat(hub.shown(replica.state().revision())).isDone();
+        assertThat(hub.barrier().whenShown(replica.state().revision())).isDone();
     }
 
     @Test
@@ -394,7 +394,7 @@ class SettingHubTest {
         commit(bad.toArray(Operation[]::new));
         // then
         assertThat(looks).hasValue(0);
-        assertThat(counting.shown(replica.state().revision())).isNotDone();
+        assertThat(counting.barrier().whenShown(replica.state().revision())).isNotDone();
         // when
         run();
         // then

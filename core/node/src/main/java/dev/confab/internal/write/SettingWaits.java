@@ -1,0 +1,117 @@
+package dev.confab.internal.write;
+
+import dev.confab.internal.concurrent.SerialExecutor;
+import dev.confab.internal.local.NodeThreads;
+import dev.confab.internal.settings.SettingHub;
+import dev.confab.internal.state.Command;
+import dev.confab.internal.state.OutcomeWarnings;
+import dev.confab.internal.supervision.Vitals;
+import dev.confab.model.ImportMode;
+import dev.confab.model.NoQuorumException;
+import dev.confab.model.Outcome;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The last step of the application's writes and syncs: waits until its settings show the result. It comes after all steps of Confab's own,
+ * so a decoder delays neither a retry nor a later write. Thread-safe.
+ */
+public final class SettingWaits {
+
+    private final SettingHub settings;
+    private final NodeThreads threads;
+    private final Vitals vitals;
+    private final LongSupplier nanoTime;
+
+    public SettingWaits(SettingHub settings, NodeThreads threads, LongSupplier nanoTime) {
+        this.settings = settings;
+        this.threads = threads;
+        this.vitals = threads.supervisor().watch("the wait for settings");
+        this.nanoTime = nanoTime;
+    }
+
+    /** Returns a future of that sync's revision, once each setting shows it or is late. That may outlast the sync's deadline. */
+    public CompletableFuture<Long> afterSync(CompletableFuture<Long> synced) {
+        return synced.thenCompose(revision -> {
+            CompletableFuture<Long> shown =
+                    settings.barrier().whenShown(revision).thenApply(done -> revision);
+            if (!shown.isDone()) {
+                threads.watchdog().watch(shown, SettingHub.SHOWN_MAX, why -> notShown(revision, why));
+            }
+            return shown;
+        });
+    }
+
+    private static NoQuorumException notShown(long revision, String why) {
+        return new NoQuorumException("the settings do not show revision " + revision + ": " + why, null);
+    }
+
+    /**
+     * Returns a future of that write's outcome, once the settings that it changed and those of its keys show it. At the deadline, which
+     * counts from now, a commit is reported as not visible.
+     */
+    public CompletableFuture<Outcome> afterWrite(
+            CompletableFuture<Outcome> written, Command command, Duration deadline) {
+        return afterWrite(written, () -> keysOf(command), deadline);
+    }
+
+    /** As the other, for a write of several attempts. The keys are as for {@link SettingHub#whenWritten}. */
+    public CompletableFuture<Outcome> afterWrite(
+            CompletableFuture<Outcome> written, Supplier<Map<String, Set<String>>> keys, Duration deadline) {
+        long deadlineNanos = nanoTime.getAsLong() + deadline.toNanos();
+        CompletableFuture<Outcome> told = new CompletableFuture<>();
+        vitals.whenComplete(written, (outcome, failure) -> {
+            if (outcome == null || (outcome instanceof Outcome.Committed committed && !committed.isVisible())) {
+                WriteQueue.complete(told, outcome, failure);
+                return;
+            }
+            try {
+                await(settings.whenWritten(outcome, keys), outcome, deadlineNanos, told);
+            } catch (RuntimeException | Error e) {
+                told.complete(invisible(outcome));
+                throw e;
+            }
+        });
+        return told;
+    }
+
+    private void await(
+            CompletableFuture<Void> shown, Outcome outcome, long deadlineNanos, CompletableFuture<Outcome> told) {
+        if (shown.isDone()) {
+            told.complete(shown.isCompletedExceptionally() ? invisible(outcome) : outcome);
+            return;
+        }
+        long leftNanos = deadlineNanos - nanoTime.getAsLong();
+        Duration left = leftNanos > 0 ? Duration.ofNanos(leftNanos) : Writer.VIEW_MAX;
+        SerialExecutor.Timer timer = threads.later(left, () -> shown.cancel(false));
+        threads.watchdog().watch(told, left, Writer::overdue);
+        vitals.whenComplete(shown, (done, failure) -> {
+            timer.cancel();
+            told.complete(failure == null ? outcome : invisible(outcome));
+        });
+    }
+
+    private static Map<String, Set<String>> keysOf(Command command) {
+        Map<String, Set<String>> keys = new HashMap<>();
+        Edits.forEach(
+                command,
+                (namespace, key, value) ->
+                        keys.computeIfAbsent(namespace, any -> new HashSet<>()).add(key));
+        Edits.assignments(command).stream()
+                .filter(each -> each.mode() == ImportMode.REPLACE)
+                .forEach(each -> keys.put(each.namespace(), Set.of()));
+        return keys;
+    }
+
+    private static Outcome invisible(Outcome outcome) {
+        return outcome instanceof Outcome.Committed committed
+                ? OutcomeWarnings.copy(outcome, new Outcome.Committed(committed.revision(), false, committed.token()))
+                : outcome;
+    }
+}

@@ -1,0 +1,114 @@
+package dev.confab.internal.settings;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A run of one binding that has to end before its settings show a range of revisions. Until it begins, it takes in all later changes.
+ * Guarded by the {@link SettingBarrier}; the methods that complete futures run without that lock.
+ */
+final class PendingRun {
+
+    /** Whether those wait for the run who have not caused it. */
+    enum Status {
+        AWAITED,
+        /** Its binding made no progress for too long. */
+        STUCK,
+        /** It follows a stuck one, or the JVM is short of resources. */
+        SKIPPED,
+        ENDED
+    }
+
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
+    private final CompletableFuture<Void> releasedInOrder = new CompletableFuture<>();
+    private final Set<CompletableFuture<Void>> untilEnded = ConcurrentHashMap.newKeySet();
+    private final long createdNanos;
+    private long from;
+    private long to;
+    private boolean hasBegun;
+    private volatile Status status;
+
+    PendingRun(long from, long to, Status status, long createdNanos) {
+        this.from = from;
+        this.to = to;
+        this.status = status;
+        this.createdNanos = createdNanos;
+    }
+
+    /** The first revision that it has to show. */
+    long from() {
+        return from;
+    }
+
+    boolean includes(long revision) {
+        return from <= revision && revision <= to;
+    }
+
+    void extend(long otherFrom, long otherTo) {
+        from = Math.min(from, otherFrom);
+        to = Math.max(to, otherTo);
+    }
+
+    long createdNanos() {
+        return createdNanos;
+    }
+
+    boolean hasBegun() {
+        return hasBegun;
+    }
+
+    void begin() {
+        hasBegun = true;
+    }
+
+    Status status() {
+        return status;
+    }
+
+    boolean isAwaited() {
+        return status == Status.AWAITED;
+    }
+
+    /** Follow it with {@link #notifyWaiters}. An ended run stays ended. */
+    void release(Status next) {
+        if (status != Status.ENDED) {
+            status = next;
+        }
+    }
+
+    /** Completes when this run is no longer awaited. */
+    CompletableFuture<Void> whenReleased() {
+        return released.copy();
+    }
+
+    /** Completes when neither this run nor an earlier one of any binding is awaited. */
+    CompletableFuture<Void> whenReleasedInOrder() {
+        return releasedInOrder.copy();
+    }
+
+    /** Completes when this run has ended, however late. Cancel it if nobody waits any more, or a run that hangs would keep it. */
+    CompletableFuture<Void> whenEnded() {
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        untilEnded.add(ended);
+        var unused = ended.whenComplete((done, failure) -> untilEnded.remove(ended));
+        return ended;
+    }
+
+    void notifyWaiters() {
+        released.complete(null);
+        if (status == Status.ENDED) {
+            untilEnded.forEach(waiter -> waiter.complete(null));
+        }
+    }
+
+    void notifyWaitersInOrder() {
+        releasedInOrder.complete(null);
+    }
+
+    void failWaiters(RuntimeException cause) {
+        released.completeExceptionally(cause);
+        releasedInOrder.completeExceptionally(cause);
+        untilEnded.forEach(waiter -> waiter.completeExceptionally(cause));
+    }
+}
