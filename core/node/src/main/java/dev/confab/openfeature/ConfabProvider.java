@@ -146,7 +146,7 @@ public final class ConfabProvider extends EventProvider {
             return false;
         }
         running.onEvaluation();
-        return ProviderEvents.hasValues(instance);
+        return instance.reads().hasValues();
     }
 
     private static <T> ProviderEvaluation<T> success(FlagResult<T> result) {

@@ -61,13 +61,8 @@ final class ProviderEvents implements LayeredViews.Observer {
         this.connection = instance.health().listenToConnection(event -> task.ask());
     }
 
-    /** Whether that node or client has anything to serve, however old. */
-    static boolean hasValues(Instance instance) {
-        return instance.reads().isShowingBundle() || instance.reads().position().revision() > 0;
-    }
-
     private static ProviderState stateOf(Instance instance) {
-        if (!hasValues(instance)) {
+        if (!instance.reads().hasValues()) {
             return ProviderState.NOT_READY;
         }
         return instance.health().connection() == Connection.READY ? ProviderState.READY : ProviderState.STALE;
@@ -76,16 +71,17 @@ final class ProviderEvents implements LayeredViews.Observer {
     void observe() {
         view.follow();
         instance.reads().views().observe(this);
+        instance.reads().onOwnConfigurationShown(task::ask);
     }
 
     /**
-     * Blocks until there are values. Events are emitted from then on.
+     * Blocks until there are values; what a new node replays does not count. Events are emitted from then on.
      *
      * @throws ProviderNotReadyError if there are none in time; READY is then emitted when they come
      */
     void start(Duration atMost) throws InterruptedException {
         try {
-            if (!hasValues(instance) && !firstValues.await(atMost.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!instance.reads().hasValues() && !firstValues.await(atMost.toNanos(), TimeUnit.NANOSECONDS)) {
                 throw new ProviderNotReadyError("Confab has no values after " + atMost + ": " + instance.waitsFor());
             }
             reported = ProviderState.READY;
