@@ -11,6 +11,7 @@ import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.settings.BeanRejections;
+import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.rollout.RestartMark;
 import dev.confab.internal.usage.HiddenKeys;
 import dev.confab.quarkus.PropertiesChangedEvent;
@@ -58,6 +59,7 @@ final class Application implements BeanContainer {
     private final Confab confab;
     private final LayeredMap layers;
     private final LayeredView view;
+    private final SettingHub settings;
     private final BeanRejections rejections;
     private final Sources sources;
     private final PropertyNames names;
@@ -81,7 +83,8 @@ final class Application implements BeanContainer {
         this.confab = confab;
         this.layers = layers;
         this.view = reads.views().of(new Layers(List.of(), layers.namespaces()));
-        this.rejections = reads.settings().beans();
+        this.settings = reads.settings();
+        this.rejections = settings.beans();
         this.sources = sources;
         this.names = new PropertyNames(sources.profiles(), NamePatterns.of(sources.mappings()));
         this.fixedKeys = new FixedKeys(buildDefaults, names);
@@ -133,7 +136,10 @@ final class Application implements BeanContainer {
         report(config);
         HiddenKeys.log(NodeStarter.LOG, hiders);
         listen(() -> update(config));
-        listen(() -> takeEvent(config).ifPresent(observers));
+        listen(() -> takeEvent(config).ifPresent(event -> {
+            settings.awaitShown(); // the event may name changes that are newer than the listener's revision
+            observers.accept(event);
+        }));
         update(config);
         phase = Phase.FOLLOWING;
     }

@@ -129,6 +129,11 @@ public final class ApplicationBeans implements BeanContainer {
         return view.present();
     }
 
+    /** Returns a future that completes when the node's settings and flags show all that can be read now. */
+    public CompletableFuture<Void> whenSettingsShown() {
+        return node.reads().settings().barrier().whenShown();
+    }
+
     /** Calls the action, as a listener of the node, when the order of a layer has changed. */
     List<Subscription> listenToOrders(Runnable action) {
         Watch watch = Watch.namespace().mode(Delivery.LATEST);

@@ -137,6 +137,13 @@ public final class PropertySnapshot {
                 .collect(Collectors.toSet());
     }
 
+    /** Those, and the names below which keys have changed places. */
+    public Set<String> keysChangedOrMovedSince(PropertySnapshot before) {
+        Set<String> changed = new HashSet<>(keysChangedSince(before));
+        changed.addAll(Reordering.parents(List.copyOf(before.keys()), List.copyOf(keys())));
+        return changed;
+    }
+
     /** Returns the properties that have another effective value than in that one because of Confab, as their sources spell them. */
     public Set<String> differingFrom(PropertySnapshot before) {
         Set<ConfigurationPropertyName> names =

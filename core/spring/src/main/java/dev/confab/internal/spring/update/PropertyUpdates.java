@@ -17,6 +17,7 @@ import dev.confab.internal.text.Log;
 import dev.confab.internal.usage.HiddenKeys;
 import dev.confab.spring.Live;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,7 +156,7 @@ public final class PropertyUpdates
             return;
         }
         try {
-            update(missed);
+            source.atOneRevision(() -> update(missed));
             missed.clear();
             source.onFailures(this, List.of());
         } catch (RuntimeException | Error e) {
@@ -169,15 +170,23 @@ public final class PropertyUpdates
         }
     }
 
+    /** The properties may be newer than the notification that named those keys. Whatever an event names must reach the beans first. */
     private void update(Set<String> keys) {
-        ChangedProperties changed = ChangedProperties.of(
-                keys, Objects.requireNonNull(contexts.get(context)).snapshot());
+        Map<ConfigurableApplicationContext, PropertySnapshot> snapshots = new HashMap<>();
+        contexts.forEach((each, running) -> {
+            PropertySnapshot now = running.snapshot();
+            snapshots.put(each, now);
+            keys.addAll(now.keysChangedOrMovedSince(running.beans().properties()));
+        });
+        ChangedProperties changed = ChangedProperties.of(keys, Objects.requireNonNull(snapshots.get(context)));
         if (levels != null) {
             levels.update(changed);
         }
         lives.update(changed);
         contexts.forEach((each, running) -> {
-            ChangedProperties own = each.equals(context) ? changed : ChangedProperties.of(keys, running.snapshot());
+            ChangedProperties own = each.equals(context)
+                    ? changed
+                    : ChangedProperties.of(keys, Objects.requireNonNull(snapshots.get(each)));
             ChangeEvents.addDifferences(
                     running.beans().properties(),
                     own.snapshot(),
@@ -185,7 +194,8 @@ public final class PropertyUpdates
             running.beans().update(own);
             publish(running);
         });
-        CompletableFuture<Void> updated = source.beans().updated();
+        CompletableFuture<Void> updated =
+                CompletableFuture.allOf(source.beans().updated(), source.beans().whenSettingsShown());
         events.forEach((to, differing) -> to.publishAfter(updated, differing));
         events.clear();
     }
