@@ -1,6 +1,8 @@
 package dev.confab.released;
 
 import static dev.confab.released.ReleasedAccess.start;
+import static dev.confab.testing.TestCluster.PATIENCE;
+import static org.awaitility.Awaitility.await;
 
 import dev.confab.ClientOptions;
 import dev.confab.Confab;
@@ -9,13 +11,15 @@ import dev.confab.access.Right;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.http.HttpApi;
 import dev.confab.model.ImportMode;
+import dev.confab.rollout.Step;
 import dev.confab.schema.Rule;
+import dev.confab.settings.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Writes a client's copy on disk. Uses released API alone. See {@code released/README.md}. */
+/** Writes the files of a client that crashed in a rollout, and of its voter. Uses released API alone. See {@code released/README.md}. */
 final class ReleasedClient {
 
     static final String WEB = "prod/web";
@@ -24,16 +28,34 @@ final class ReleasedClient {
 
     private ReleasedClient() {}
 
-    /** Writes {@code data} into the directory that is named. */
+    /** Writes {@code data}, {@code voter} and {@code rollout.txt} into the directory that is named, and halts the JVM. */
     public static void main(String[] arguments) throws IOException {
-        Path server = Files.createTempDirectory("server");
-        Path token = writeToken(server);
+        Path out = Path.of(arguments[0]);
+        Path scratch = Files.createTempDirectory("client");
+        Path token = writeToken(scratch);
         String address = FreePorts.address();
-        HttpApi api = HttpApi.on(address).token("web", token, Right.READ, "*");
-        try (Confab voter = start(ReleasedLists.node(server.resolve("data")).httpApi(api))) {
-            writeLayers(voter, server);
-            start(client(Path.of(arguments[0], "data"), address, token)).close();
+        try (Confab voter = start(voter(out.resolve("voter"), address, token))) {
+            writeLayers(voter, scratch);
+            start(client(out.resolve("data"), address, token)).close();
+            Confab client = start(client(out.resolve("data"), address, token));
+            Setting<Integer> size = client.map(WEB).setting("size", Integer.class, 0);
+            Files.writeString(out.resolve("rollout.txt"), startRollout(voter));
+            await().atMost(PATIENCE).until(() -> size.get() == 21);
         }
+        Runtime.getRuntime().halt(0); // the client crashes while it holds the candidate
+    }
+
+    private static String startRollout(Confab voter) {
+        return voter.rollout()
+                .put(WEB, "size", "21")
+                .steps(Step.nodes(1))
+                .paused()
+                .start()
+                .join();
+    }
+
+    static ConfabOptions.Builder voter(Path directory, String address, Path token) {
+        return ReleasedLists.node(directory).httpApi(HttpApi.on(address).token("web", token, Right.READ, "*"));
     }
 
     static Path writeToken(Path directory) throws IOException {
@@ -46,7 +68,8 @@ final class ReleasedClient {
                 .dataDirectory(directory)
                 .client(ClientOptions.of("http://" + address, WEB)
                         .layers(LAYERS)
-                        .tokenFile(token))
+                        .tokenFile(token)
+                        .rollouts())
                 .unseal(VAULT, ReleasedAccess.key(1));
     }
 

@@ -48,9 +48,11 @@ public record Release(String name, String classPath) {
             "0.7.0",
             "e15ca8af",
             "0.8.0",
-            "ccae47a9");
+            "ccae47a9",
+            "0.9.0",
+            "b53c069b");
 
-    private static final String NEWEST = "0.8.0";
+    private static final String NEWEST = "0.9.0";
 
     private static final List<Class<?>> ONE_OF_EACH_MODULE =
             List.of(Discovery.class, Limit.class, Ledger.class, Confab.class, HttpFrontEnds.class, Live.class);
