@@ -9,11 +9,14 @@ import dev.confab.internal.servers.HttpFrontEnds;
 import dev.confab.model.Limit;
 import dev.confab.spring.Live;
 import java.io.File;
+import java.lang.module.ModuleDescriptor.Version;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -59,7 +62,12 @@ public record Release(String name, String classPath) {
 
     /** The newest released version, or all if {@link #ARE_ALL_TESTED}. */
     static Stream<String> versions() {
-        return ARE_ALL_TESTED ? COMMITS.keySet().stream().sorted() : Stream.of(NEWEST);
+        return ARE_ALL_TESTED ? oldestFirst(COMMITS.keySet()) : Stream.of(NEWEST);
+    }
+
+    /** Sorts by number: as a text, 0.10.0 would come before 0.9.0. */
+    static Stream<String> oldestFirst(Collection<String> versions) {
+        return versions.stream().sorted(Comparator.comparing(Version::parse));
     }
 
     /** What this test runs with. */
