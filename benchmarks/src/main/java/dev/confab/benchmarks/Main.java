@@ -39,6 +39,7 @@ public final class Main {
         Map<String, Harness> all = new LinkedHashMap<>();
         all.put("read", new Reads());
         all.put("setting", new SettingReads());
+        all.put("listeners", new ListenerDelays());
         all.put("subject", new SubjectReads());
         all.put("flags", new FlagReads());
         all.put("heap", new EntryHeap());

@@ -44,6 +44,11 @@ final class SmokeTest {
     }
 
     @Test
+    void shouldMeasureTheDelayOfListeners() throws Exception {
+        assertThat(new ListenerDelays().run(TINY)).hasSize(6).allSatisfy(SmokeTest::hasFigures);
+    }
+
+    @Test
     void shouldMeasureReadsOfAHistory() throws Exception {
         assertThat(new HistoryReads().run(TINY)).hasSize(6).allSatisfy(SmokeTest::hasFigures);
     }
