@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  * IllegalStateException}. An existing setting rejects such a value, and never takes a lower layer's for it. Exceptions of decoders,
  * constructors, functions and listeners that were given a sealed value are reported without their messages.
  *
- * <p>On the node that writes a key, its settings have the new value when the future of the write completes.
+ * <p>On the node that writes a key, its settings have the new value when the future of the write completes. All settings
+ * have a revision when a listener hears of it, and when {@code sync}, {@code awaitAtLeast} or {@code awaitReady} has waited for it. The
+ * exception is a setting whose decoder hangs, which is reported after five seconds.
  *
  * <p>Make it once and keep it. A node forgets one that nobody refers to any more, unless it has listeners, and keeps {@value
  * SettingHub#SETTINGS_MAX} up to date; the value of one beyond these is made when it is read.
