@@ -296,7 +296,7 @@ public final class Confab implements AutoCloseable {
      * <p>A node that shows a {@linkplain ConfabOptions.Builder#bundle bundle} when that time is over logs a warning and goes on with
      * it; {@link #isServingBundle} says so, and the switch comes by itself.
      *
-     * <p>Settings and flags that were made before show that configuration too. If one is still being made when the time is over, that is logged.
+     * <p>Existing settings and flags have that configuration too. If the time runs out while one is being made, this logs a warning and returns.
      *
      * <p>With {@link ConfabOptions.Builder#founders} the node must also be able to take over a vote, and a bundle does not count.
      *
@@ -501,7 +501,7 @@ public final class Confab implements AutoCloseable {
      * @return a future of the revision; fails with {@link dev.confab.model.NoQuorumException} where no leader answers
      */
     public CompletableFuture<Long> sync() {
-        return instance.calls().answer(() -> node().sync(writeDeadline));
+        return instance.calls().answer(() -> node().syncs().ofSettings(writeDeadline));
     }
 
     /**
@@ -592,9 +592,9 @@ public final class Confab implements AutoCloseable {
     }
 
     /**
-     * Waits until this node sees what the giver of the token saw, or wrote, by maps, settings and flags; pulls what it misses.
+     * Waits until this node's maps, settings and flags have what the token's sender read or wrote; pulls what it misses.
      *
-     * @return a future of this node's revision, at once where it is that new already. It fails with {@link
+     * @return a future of this node's revision, at once if maps and settings already have it. It fails with {@link
      *     dev.confab.model.StaleViewException} where it is not that new in time; with {@link
      *     dev.confab.model.IndeterminateWriteException} where the cluster was recovered since the token was given, for what it
      *     stands for may be lost; with {@link dev.confab.replica.BoundExceededException} where ten thousand wait already; with {@link

@@ -169,7 +169,9 @@ final class Call {
 
     /** Blocks until the replica has all that was committed before. The settings of the node's application do not count. */
     void sync() {
-        node().syncReplica(NodeAccess.CONFAB.get().writeDeadline(confab())).join();
+        node().syncs()
+                .ofReplica(NodeAccess.CONFAB.get().writeDeadline(confab()))
+                .join();
     }
 
     /** Returns a future that completes when this node has reached that position. */

@@ -160,7 +160,7 @@ final class HangingDecoderTest {
         try (LogCapture log = new LogCapture()) {
             node.awaitReady(Duration.ofMillis(50));
 
-            assertThat(log.lines()).anyMatch(line -> line.contains("host") && line.contains("allow more time"));
+            assertThat(log.lines()).anyMatch(line -> line.contains("host") && line.contains("Increase the timeout"));
         }
         assertThat(host.get()).isEqualTo("none");
     }

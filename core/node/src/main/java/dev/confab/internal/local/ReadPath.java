@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 
 /**
  * What an application reads on a node, and who is told of it: the state that is shown, layers over it, then settings, then watches.
- * Settings may lag, so whoever is told of a revision waits at their {@link SettingBarrier} first. Thread-safe, but for what belongs to the node loop.
+ * Settings may lag, so the application is told of a revision only after their {@link SettingBarrier}. Thread-safe, but for what belongs to the node loop.
  */
 public final class ReadPath implements Steppable {
 
@@ -43,7 +43,6 @@ public final class ReadPath implements Steppable {
         this.overlay = CandidateOverlay.over(replica.node(), stable.readableState());
         overlay.ignoreBefore(local.identity().epoch());
         this.views = new LayeredViews(overlay::state, stable.keyring());
-        // Whoever listens is told last: all that can be read shows by then what it hears of.
         overlay.observe(views);
         this.settings = new SettingHub(
                 node,
@@ -130,8 +129,8 @@ public final class ReadPath implements Steppable {
         return beans;
     }
 
-    /** Returns a future that completes when maps show all that the replica has now, decrypted and in place of a bundle. On the loop. */
-    public CompletableFuture<Void> whenCaughtUp() {
+    /** Has maps show all that the replica has now, decrypted and in place of a bundle. The future completes when they do. On the loop. */
+    public CompletableFuture<Void> showReplica() {
         return stable.whenShown().thenRun(stable::liftBundle);
     }
 
@@ -155,10 +154,10 @@ public final class ReadPath implements Steppable {
         return stable.hasBundle() || hasShownOwnConfiguration();
     }
 
-    /** As {@link SettingHub#awaitShown(Duration)}. */
+    /** Blocks until the settings show what maps do. Even after a timeout, they no longer keep the node from being ready. */
     public void awaitSettings(Duration atMost) {
         boolean isOwn = hasOwnConfiguration();
-        settings.awaitShown(atMost);
+        settings.blockingWait().await(atMost);
         if (isOwn) {
             firstShown.complete(null);
         }

@@ -91,7 +91,7 @@ public abstract class Instance implements AutoCloseable {
     public abstract void awaitListeners(Duration atMost);
 
     /**
-     * Waits until the application reads that place, by its settings too.
+     * Waits until maps and settings have the token's revision.
      *
      * @throws IllegalArgumentException if it is another cluster's
      */
@@ -102,7 +102,7 @@ public abstract class Instance implements AutoCloseable {
 
     /** Completes when maps show all that the replica has now, and the candidates. On the loop. */
     protected final CompletableFuture<Void> whenInMaps() {
-        return reads.whenCaughtUp().thenCompose(done -> whenCandidatesTaken());
+        return reads.showReplica().thenCompose(done -> whenCandidatesTaken());
     }
 
     /** Completes when settings show that revision of the replica too. On the loop. */

@@ -46,9 +46,9 @@ import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.LogTimeChecks;
 import dev.confab.internal.write.Requester;
 import dev.confab.internal.write.SettingWaits;
+import dev.confab.internal.write.Syncs;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.ClosedException;
-import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
 import dev.confab.model.Token;
 import dev.confab.rollout.HealthCheck;
@@ -126,7 +126,7 @@ public final class Node extends Instance {
                 new VoterReleases(context, network.survey, applications.nodes(), this::ownLedger, System::nanoTime);
         this.rollouts = new NodeRollouts(
                 context, reads, applications, releases, () -> voting.join().isVoting(), System::nanoTime);
-        this.writing = new Writing(context, reads, random, this::whenShown);
+        this.writing = new Writing(context, reads, random, this::whenMapsShow);
         this.agreement = new Agreement(context, local, network, random);
         voting.complete(agreement.lifecycle);
         this.voterAdmin =
@@ -194,8 +194,8 @@ public final class Node extends Instance {
         return agreement.protocol.ledger();
     }
 
-    private CompletableFuture<Void> whenShown(Writer.Reach reach) {
-        return reach == Writer.Reach.CANDIDATES ? whenInMaps() : reads.whenCaughtUp();
+    private CompletableFuture<Void> whenMapsShow(Writer.WaitFor waitFor) {
+        return waitFor == Writer.WaitFor.CANDIDATES ? whenInMaps() : reads.showReplica();
     }
 
     @Override
@@ -457,7 +457,7 @@ public final class Node extends Instance {
 
     @Override
     public void awaitLiveStart(Duration liveMax, Duration atMost) {
-        nodeHealth.awaitLiveStart(liveMax, atMost, this::syncMaps);
+        nodeHealth.awaitLiveStart(liveMax, atMost, writing.syncs::ofMaps);
     }
 
     /** The revision at a time that somebody read from a clock; see {@link LogTimeChecks#revisionAt}. */
@@ -478,32 +478,11 @@ public final class Node extends Instance {
 
     /** As {@link #awaitAtLeast}, for Confab's own parts: waits for no code of the application. */
     public CompletableFuture<Long> awaitReplica(Token token, Duration atMost) {
-        return writing.tokens.await(token, atMost, revision -> reads.whenCaughtUp());
+        return writing.tokens.await(token, atMost, revision -> reads.showReplica());
     }
 
-    /** The application's sync: follows its earlier writes, and waits for its settings. */
-    public CompletableFuture<Long> sync(Duration deadline) {
-        return writing.settingWaits.afterSync(syncMaps(deadline).thenApply(synced -> requireReached(synced, deadline)));
-    }
-
-    /** A sync for Confab's own parts: waits for no code of the application. */
-    public CompletableFuture<Long> syncReplica(Duration deadline) {
-        return writing.writer.sync(deadline).thenApply(synced -> requireReached(synced, deadline));
-    }
-
-    private CompletableFuture<Outcome> syncMaps(Duration deadline) {
-        return writing.checked.write(new Requester(name().name(), ""), new Command.Sync(), deadline);
-    }
-
-    private long requireReached(Outcome synced, Duration deadline) {
-        long reached = reads.position().revision();
-        if (reached < synced.revision()) {
-            throw new NoQuorumException(
-                    "revision " + synced.revision() + " did not reach this node within " + deadline + "; it has "
-                            + reached,
-                    null);
-        }
-        return synced.revision();
+    public Syncs syncs() {
+        return writing.syncs;
     }
 
     /** Checks a command, hands it to the leader, and waits for its settings; see {@link CheckedWrites}, {@link Writer} and {@link SettingWaits}. */

@@ -70,7 +70,12 @@ final class ScratchStore implements AutoCloseable {
                 threads.departures(),
                 threads.supervisor().watch("the sender of writes"));
         this.writer = new Writer(
-                sender, replica, follower, threads, System::nanoTime, reach -> CompletableFuture.completedFuture(null));
+                sender,
+                replica,
+                follower,
+                threads,
+                System::nanoTime,
+                waitFor -> CompletableFuture.completedFuture(null));
         RecentView view = new RecentView(writer, replica, (epoch, now) -> OptionalLong.of(0), System::nanoTime);
         this.writes = new CheckedWrites(
                 writer, replica, new NodeChecks(Keyring.EMPTY, Clock.systemUTC()), view, threads, System::nanoTime);

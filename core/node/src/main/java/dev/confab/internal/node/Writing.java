@@ -3,7 +3,6 @@ package dev.confab.internal.node;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.replica.Replica;
-import dev.confab.internal.state.Command;
 import dev.confab.internal.voters.NodeContext;
 import dev.confab.internal.write.BackupNotices;
 import dev.confab.internal.write.CatchUp;
@@ -12,11 +11,10 @@ import dev.confab.internal.write.CommandSender;
 import dev.confab.internal.write.ListenerWaits;
 import dev.confab.internal.write.NodeChecks;
 import dev.confab.internal.write.RecentView;
-import dev.confab.internal.write.Requester;
 import dev.confab.internal.write.SettingWaits;
+import dev.confab.internal.write.Syncs;
 import dev.confab.internal.write.TokenBarrier;
 import dev.confab.internal.write.Writer;
-import dev.confab.model.Outcome;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -28,11 +26,16 @@ final class Writing {
     final Writer writer;
     final CheckedWrites checked;
     final SettingWaits settingWaits;
+    final Syncs syncs;
     final TokenBarrier tokens;
     final ListenerWaits listenerWaits;
 
     /** @param shown as for {@link Writer} */
-    Writing(NodeContext context, ReadPath reads, Random random, Function<Writer.Reach, CompletableFuture<Void>> shown) {
+    Writing(
+            NodeContext context,
+            ReadPath reads,
+            Random random,
+            Function<Writer.WaitFor, CompletableFuture<Void>> shown) {
         Replica replica = context.replica();
         NodeThreads threads = context.threads();
         CatchUp catchUp = new CatchUp.ByGossip(context.gossip(), context.route(), replica);
@@ -54,11 +57,8 @@ final class Writing {
         this.tokens = new TokenBarrier(replica, catchUp, threads);
         this.settingWaits = new SettingWaits(reads.settings(), threads, System::nanoTime);
         String name = context.options().node().name();
-        this.listenerWaits = new ListenerWaits(
-                name,
-                atMost -> checked.write(new Requester(name, ""), new Command.Sync(), atMost)
-                        .thenApply(Outcome::revision),
-                reads);
+        this.syncs = new Syncs(name, writer, checked, settingWaits, reads);
+        this.listenerWaits = new ListenerWaits(name, syncs::ofMaps, reads);
     }
 
     /** Fails the writes that are not decided, and takes no more. */

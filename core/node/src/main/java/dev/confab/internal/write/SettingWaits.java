@@ -2,6 +2,7 @@ package dev.confab.internal.write;
 
 import dev.confab.internal.concurrent.SerialExecutor;
 import dev.confab.internal.local.NodeThreads;
+import dev.confab.internal.settings.SettingBarrier;
 import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.OutcomeWarnings;
@@ -19,8 +20,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The last step of the application's writes and syncs: waits until its settings show the result. It comes after all steps of Confab's own,
- * so a decoder delays neither a retry nor a later write. Thread-safe.
+ * The last step of the application's writes and syncs: waits until its settings show the result. It comes after the last attempt,
+ * so a decoder delays neither the retries of an import nor the writes that wait for it. Thread-safe.
  */
 public final class SettingWaits {
 
@@ -42,7 +43,7 @@ public final class SettingWaits {
             CompletableFuture<Long> shown =
                     settings.barrier().whenShown(revision).thenApply(done -> revision);
             if (!shown.isDone()) {
-                threads.watchdog().watch(shown, SettingHub.SHOWN_MAX, why -> notShown(revision, why));
+                threads.watchdog().watch(shown, SettingBarrier.WAIT_MAX, why -> notShown(revision, why));
             }
             return shown;
         });

@@ -45,12 +45,12 @@ public final class Writer {
     private final NodeThreads threads;
     private final Vitals vitals;
     private final LongSupplier nanoTime;
-    private final Function<Reach, CompletableFuture<Void>> shown;
+    private final Function<WaitFor, CompletableFuture<Void>> shown;
     private final Set<Written> open = ConcurrentHashMap.newKeySet();
     private volatile Notices notices = (command, outcome, done) -> done.complete(outcome);
 
     /** What maps must show before the caller is answered. */
-    public enum Reach {
+    public enum WaitFor {
         /** The replica's state, decrypted. No code of the application can delay that. */
         STABLE_VALUES,
         /** Those, and the candidates that this node is to have. */
@@ -72,7 +72,7 @@ public final class Writer {
             CatchUp catchUp,
             NodeThreads threads,
             LongSupplier nanoTime,
-            Function<Reach, CompletableFuture<Void>> shown) {
+            Function<WaitFor, CompletableFuture<Void>> shown) {
         this.commandSender = commandSender;
         this.replica = replica;
         this.catchUp = catchUp;
@@ -95,22 +95,22 @@ public final class Writer {
 
     /** As {@link #sync(Duration)}, on behalf of a caller. */
     CompletableFuture<Outcome> sync(Requester by, Duration deadline) {
-        return write(by, new Command.Sync(), deadline, Reach.STABLE_VALUES);
+        return write(by, new Command.Sync(), deadline, WaitFor.STABLE_VALUES);
     }
 
     /** Returns a future that completes on threads of this node, for its own steps only; see {@link ApplicationCalls}. */
     public CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline) {
-        return write(by, command, deadline, Reach.CANDIDATES);
+        return write(by, command, deadline, WaitFor.CANDIDATES);
     }
 
-    private CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline, Reach reach) {
+    private CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline, WaitFor waitFor) {
         Optional<RuntimeException> unsupported =
                 unsupported(command, replica.state().settings());
         if (unsupported.isPresent()) {
             return CompletableFuture.failedFuture(unsupported.get());
         }
         Cause cause = new Cause(by.author(), replica.node().name(), by.reason());
-        Written written = new Written(command, reach, nanoTime.getAsLong(), deadline);
+        Written written = new Written(command, waitFor, nanoTime.getAsLong(), deadline);
         CompletableFuture<Answer> answered =
                 commandSender.submit(cause, by.token(), command, deadline); // throws for bad texts
         threads.watchdog().watch(written.told, deadline, Writer::overdue);
@@ -197,7 +197,7 @@ public final class Writer {
     }
 
     private void awaitShown(Written written, Decision decision) {
-        CompletableFuture<Void> values = shown.apply(written.reach);
+        CompletableFuture<Void> values = shown.apply(written.waitFor);
         if (values.isDone()) {
             tell(written, decision, true);
             return;
@@ -249,14 +249,14 @@ public final class Writer {
 
         private final CompletableFuture<Outcome> told = new CompletableFuture<>();
         private final Command command;
-        private final Reach reach;
+        private final WaitFor waitFor;
         private final long submittedNanos;
         private long deadlineNanos; // confined to the loop once it is answered
         private volatile @Nullable Decision decision;
         private volatile Epoch epoch = Epoch.NONE;
 
-        private Written(Command command, Reach reach, long submittedNanos, Duration deadline) {
-            this.reach = reach;
+        private Written(Command command, WaitFor waitFor, long submittedNanos, Duration deadline) {
+            this.waitFor = waitFor;
             this.command = command;
             this.submittedNanos = submittedNanos;
             this.deadlineNanos = submittedNanos + deadline.toNanos();

@@ -137,7 +137,7 @@ final class Application implements BeanContainer {
         HiddenKeys.log(NodeStarter.LOG, hiders);
         listen(() -> update(config));
         listen(() -> takeEvent(config).ifPresent(event -> {
-            settings.awaitShown(); // the event may name changes that are newer than the listener's revision
+            settings.blockingWait().await(); // the event may name changes that are newer than the listener's revision
             observers.accept(event);
         }));
         update(config);

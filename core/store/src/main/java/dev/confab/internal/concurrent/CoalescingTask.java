@@ -48,26 +48,14 @@ public final class CoalescingTask {
     }
 
     /**
-     * Like {@link #ask}, and returns a future that completes, in that thread, after the first run that began after this call. Cancel
-     * it where nobody waits any more: a step that hangs must not keep all who ever waited.
+     * Like {@link #runHere()}, and returns a future that completes after the first run that began after this call. Cancel it where nobody
+     * waits any more: a step that hangs must not keep all who ever waited.
      */
-    public CompletableFuture<Void> afterNext() {
-        CompletableFuture<Void> done = addWaiting();
-        ask();
-        return done;
-    }
-
-    /** Like {@link #afterNext}, but runs the step as {@link #runHere()} does. */
     public CompletableFuture<Void> afterNextHere() {
-        CompletableFuture<Void> done = addWaiting();
-        runHere();
-        return done;
-    }
-
-    private CompletableFuture<Void> addWaiting() {
         CompletableFuture<Void> done = new CompletableFuture<>();
         waiting.add(done);
         done.whenComplete((nothing, failure) -> waiting.remove(done));
+        runHere();
         return done;
     }
 

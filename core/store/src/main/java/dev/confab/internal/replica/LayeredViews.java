@@ -69,7 +69,7 @@ public final class LayeredViews implements ReplicaObserver {
         /** Candidates came or went, so no commit describes the step. */
         void onCandidates(LayeredView view, LayeredView.Step step);
 
-        /** It has heard of each view's step to that state, and no later observer has. Also called if there are no views. */
+        /** Called after this observer has received every view's step, and before later observers receive any. Also called if there are no views. */
         default void onStepEnd(State after) {}
     }
 

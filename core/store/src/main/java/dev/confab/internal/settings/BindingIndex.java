@@ -74,7 +74,7 @@ final class BindingIndex {
         return viewsOver(namespace).stream().flatMap(view -> in(view).stream()).toList();
     }
 
-    /** Those that one of these keys may change, which are given by namespace. No keys stand for the whole namespace. */
+    /** Those that one of these keys may change, which are given by namespace. An empty set means every key of that namespace. */
     Set<Binding<?>> reading(Map<String, Set<String>> keys) {
         Set<Binding<?>> interested = new LinkedHashSet<>();
         keys.forEach((namespace, own) ->

@@ -64,7 +64,7 @@ public final class FlagChanges {
                 .filter(key -> before.get(key) == null || !before.get(key).equals(now.get(key)))
                 .collect(Collectors.toCollection(TreeSet::new));
         if (!keys.isEmpty()) {
-            hub.awaitShown();
+            hub.blockingWait().await();
         }
         byKey = now;
         return keys.stream().map(FlagText::nameOf).toList();

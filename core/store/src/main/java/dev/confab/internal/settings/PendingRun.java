@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class PendingRun {
 
-    /** Whether those wait for the run who have not caused it. */
+    /** Whether listeners and syncs still wait for this run. The write that caused it always does. */
     enum Status {
         AWAITED,
         /** Its binding made no progress for too long. */
@@ -34,6 +34,11 @@ final class PendingRun {
         this.to = to;
         this.status = status;
         this.createdNanos = createdNanos;
+    }
+
+    /** Returns a run of no binding, which only marks a place in the order of runs. */
+    static PendingRun marker() {
+        return new PendingRun(Long.MAX_VALUE, Long.MAX_VALUE, Status.ENDED, 0);
     }
 
     /** The first revision that it has to show. */

@@ -4,6 +4,7 @@ import dev.confab.internal.settings.PendingRun.Status;
 import dev.confab.internal.state.State;
 import dev.confab.model.ClosedException;
 import dev.confab.model.Outcome;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
@@ -19,13 +20,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Knows up to which revision the settings of a node are shown. Maps show a step of the node loop at once, but most settings only after a
- * {@linkplain PendingRun run} on another thread. So whoever tells the application of a revision waits here first. No thread blocks for that.
+ * {@linkplain PendingRun run} on another thread. So whoever tells the application of a revision waits here first. The barrier itself blocks no thread.
  *
  * <p>Thread-safe. Futures complete without the lock, on the thread that ends the last run, and fail with a {@link ClosedException} after
  * {@link #close}.
  */
 @SuppressWarnings("JdkObsolete") // an array deque that fails to grow is corrupt
 public final class SettingBarrier {
+
+    /** Longer than any wait on a healthy node: two runs of a setting, each until it is found late. */
+    public static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
     static final CompletableFuture<Void> SHOWN = CompletableFuture.completedFuture(null);
 
@@ -62,7 +66,7 @@ public final class SettingBarrier {
         State now = readable.get();
         if (now != stepped && revision >= now.revision() && !isClosed) {
             if (stepEnd == null) {
-                stepEnd = new PendingRun(now.revision(), now.revision(), Status.ENDED, 0);
+                stepEnd = PendingRun.marker();
             }
             return stepEnd.whenReleasedInOrder();
         }
@@ -100,17 +104,23 @@ public final class SettingBarrier {
     }
 
     /** Returns a future that completes when that binding shows all changes so far, even if it is late. */
-    synchronized CompletableFuture<Void> whenCaughtUp(Binding<?> binding) {
+    synchronized CompletableFuture<Void> whenRunsEnded(Binding<?> binding) {
         return allOf(runsOf(binding).map(PendingRun::whenEnded).toList());
     }
 
     private CompletableFuture<Void> allOf(List<CompletableFuture<Void>> waits) {
-        if (waits.isEmpty() || isClosed) {
-            return waits.isEmpty() ? SHOWN : CompletableFuture.failedFuture(closed());
+        if (waits.isEmpty()) {
+            return SHOWN;
+        } else if (isClosed) {
+            return CompletableFuture.failedFuture(closed());
         }
         CompletableFuture<Void> all = CompletableFuture.allOf(waits.toArray(CompletableFuture<?>[]::new));
         var unused = all.whenComplete((done, failure) -> waits.forEach(wait -> wait.cancel(false)));
         return all;
+    }
+
+    long readableRevision() {
+        return readable.get().revision();
     }
 
     /** The bindings that do not show that revision yet, late ones too. */

@@ -25,10 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -46,9 +43,6 @@ public final class SettingHub implements LayeredViews.Observer {
 
     /** How many settings a node keeps up to date beside those with listeners, and how many listeners these may have. */
     public static final int SETTINGS_MAX = 10_000;
-
-    /** Longer than any wait at the barrier on a healthy node: two runs of a setting, each until it is found late. */
-    public static final Duration SHOWN_MAX = Duration.ofSeconds(30);
 
     private static final long LOOK_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -209,39 +203,14 @@ public final class SettingHub implements LayeredViews.Observer {
      * Returns a future that completes when the settings of a write show its outcome; see {@link SettingBarrier#whenWritten}. A decoder that
      * hangs holds up no write of other keys.
      *
-     * @param keys those of the write, by namespace, and none for a whole one; asked only if any setting lags
+     * @param keys those of the write, by namespace; an empty set means every key of that namespace. Asked only if any setting lags
      */
     public CompletableFuture<Void> whenWritten(Outcome outcome, Supplier<Map<String, Set<String>>> keys) {
         return barrier.whenWritten(outcome, () -> bindingIndex.reading(keys.get()));
     }
 
-    /**
-     * Blocks until each setting shows all that can be read now or is late, or this node is closed. If that time is over first, it logs which
-     * settings are behind. An interrupt ends the wait, and stays set.
-     */
-    public void awaitShown(Duration atMost) {
-        long revision = views.state().revision();
-        try {
-            barrier.whenShown().get(Math.min(atMost.toNanos(), SHOWN_MAX.toNanos()), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException e) {
-            // closed
-        } catch (TimeoutException e) {
-            List<Binding<?>> behind = barrier.behind(revision);
-            if (!behind.isEmpty()) {
-                log.warn(
-                        "[{}] the wait is over, but {} and {} other settings are still being made and have older values; allow more time",
-                        node,
-                        behind.get(0),
-                        behind.size() - 1);
-            }
-        }
-    }
-
-    /** As {@link #awaitShown(Duration)}, for a caller without a time limit of its own. */
-    public void awaitShown() {
-        awaitShown(SHOWN_MAX);
+    public BlockingWait blockingWait() {
+        return new BlockingWait(node, barrier);
     }
 
     /** Whether all settings, late ones too, show all up to that revision, and their listeners were told and have returned. On the node loop. */
@@ -295,7 +264,7 @@ public final class SettingHub implements LayeredViews.Observer {
         State before = step.before().state();
         State after = step.after().state();
         Set<Binding<?>> bindings = bindingIndex.in(view);
-        if (!barrier.isAt(before) || !standsForCommits(before, after)) { // it may repeat steps that were cut short
+        if (!barrier.isAt(before) || !isOnlyNewCommits(before, after)) { // it may repeat steps that were cut short
             changed(bindings, 0, after.revision());
         } else if (bindings.isEmpty() || isNewlySealed(step) || isReordered(step)) {
             changed(bindings, before.revision() + 1, after.revision());
@@ -305,7 +274,7 @@ public final class SettingHub implements LayeredViews.Observer {
         }
     }
 
-    private static boolean standsForCommits(State before, State after) {
+    private static boolean isOnlyNewCommits(State before, State after) {
         return before.head().epoch().equals(after.head().epoch())
                 && before.revision() < after.revision()
                 && before.candidates().isEmpty()

@@ -25,7 +25,7 @@ final class SettingSubscription<T> implements Subscription {
     private SettingValue<T> heard; // confined to the turns
     private volatile @Nullable Told told;
     private volatile boolean isClosed;
-    private @Nullable Delivery<T> held; // guarded by this, as the next two; stays until the listener has returned
+    private @Nullable PendingCall<T> held; // guarded by this, as the next two; stays until the listener has returned
     private @Nullable CompletableFuture<Void> nextTold;
     private long toldRevision = -1; // up to which the listener knows the setting
 
@@ -36,7 +36,7 @@ final class SettingSubscription<T> implements Subscription {
      * @param shown completes when the listener may get it
      * @param told completes when the listener has returned; null if nobody waits for that
      */
-    private record Delivery<T>(
+    private record PendingCall<T>(
             SettingValue<T> value,
             long revision,
             CompletableFuture<Void> shown,
@@ -82,7 +82,7 @@ final class SettingSubscription<T> implements Subscription {
 
     @Override
     public void close() {
-        Delivery<T> open;
+        PendingCall<T> open;
         synchronized (this) {
             isClosed = true;
             open = held;
@@ -97,25 +97,25 @@ final class SettingSubscription<T> implements Subscription {
         if (isClosed) {
             return; // reading the setting would reactivate it if it was closed too
         }
-        Delivery<T> earlier = held();
-        Delivery<T> delivery = earlier == null ? take() : earlier;
-        if (!delivery.shown().isDone() || delivery.shown().isCompletedExceptionally()) {
+        PendingCall<T> earlier = held();
+        PendingCall<T> call = earlier == null ? take() : earlier;
+        if (!call.shown().isDone() || call.shown().isCompletedExceptionally()) {
             return;
         }
-        tell(delivery.value());
-        complete(delivery.told());
+        tell(call.value());
+        complete(call.told());
         synchronized (this) {
             if (earlier != null) {
-                coalescingTask.ask(); // the turns since then have ignored newer values
+                coalescingTask.ask(); // the value may have changed while this call waited
             }
-            toldRevision = delivery.revision();
+            toldRevision = call.revision();
             held = null;
         }
     }
 
     /** The value is fixed before the wait, or a setting that keeps changing would never be delivered. */
     @SuppressWarnings("ReferenceEquality")
-    private Delivery<T> take() {
+    private PendingCall<T> take() {
         CompletableFuture<Void> waiter = takeNextTold();
         long revision = hub.barrier().shownBy(updater.binding());
         SettingValue<T> now = updater.current();
@@ -125,17 +125,17 @@ final class SettingSubscription<T> implements Subscription {
         if (!shown.isDone()) {
             var unused = shown.whenComplete((done, failure) -> coalescingTask.ask());
         }
-        Delivery<T> delivery = new Delivery<>(now, revision, shown, waiter);
+        PendingCall<T> call = new PendingCall<>(now, revision, shown, waiter);
         synchronized (this) {
-            held = delivery;
+            held = call;
         }
         if (isClosed) {
             complete(waiter);
         }
-        return delivery;
+        return call;
     }
 
-    private synchronized @Nullable Delivery<T> held() {
+    private synchronized @Nullable PendingCall<T> held() {
         return held;
     }
 

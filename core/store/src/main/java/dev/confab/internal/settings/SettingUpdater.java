@@ -107,7 +107,7 @@ public abstract class SettingUpdater<T> {
 
     /** A future that completes when the listeners were told of the value that this has once it shows the present configuration. */
     final CompletableFuture<Void> toldNewest() {
-        return binding().hub().barrier().whenCaughtUp(binding()).thenCompose(shown -> followers.toldNewest());
+        return binding().hub().barrier().whenRunsEnded(binding()).thenCompose(shown -> followers.toldNewest());
     }
 
     /** See {@link Setting#reading}. */

@@ -69,7 +69,7 @@ class CoalescingTaskTest {
         // given
         List<Integer> after = new ArrayList<>();
         coalescingTask.ask();
-        coalescingTask.afterNext().thenRun(() -> after.add(runs));
+        coalescingTask.afterNextHere().thenRun(() -> after.add(runs));
         // when
         runAll();
         // then
@@ -136,8 +136,9 @@ class CoalescingTaskTest {
     @Test
     void shouldForgetThoseWhoDoNotWaitAnyMore() {
         // given
-        CompletableFuture<Void> first = coalescingTask.afterNext();
-        CompletableFuture<Void> second = coalescingTask.afterNext();
+        coalescingTask.ask();
+        CompletableFuture<Void> first = coalescingTask.afterNextHere();
+        CompletableFuture<Void> second = coalescingTask.afterNextHere();
         // when
         first.cancel(false);
         runAll();
@@ -156,7 +157,7 @@ class CoalescingTaskTest {
                 null,
                 () -> {
                     if (during.isEmpty()) {
-                        during.add(self.get(0).afterNext());
+                        during.add(self.get(0).afterNextHere());
                     }
                 },
                 failures::add);
@@ -230,7 +231,7 @@ class CoalescingTaskTest {
             long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
             while (System.nanoTime() - endNanos < 0) {
                 int before = steps.get();
-                CompletableFuture<Void> done = task.afterNext();
+                CompletableFuture<Void> done = task.afterNextHere();
                 while (!done.isDone()) {
                     Optional.ofNullable(turns.poll()).ifPresent(Runnable::run);
                 }

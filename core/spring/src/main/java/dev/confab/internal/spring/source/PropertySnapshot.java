@@ -137,7 +137,7 @@ public final class PropertySnapshot {
                 .collect(Collectors.toSet());
     }
 
-    /** Those, and the names below which keys have changed places. */
+    /** The keys that changed since that snapshot, and the parents of keys that moved. */
     public Set<String> keysChangedOrMovedSince(PropertySnapshot before) {
         Set<String> changed = new HashSet<>(keysChangedSince(before));
         changed.addAll(Reordering.parents(List.copyOf(before.keys()), List.copyOf(keys())));

@@ -156,7 +156,7 @@ public final class PropertyUpdates
             return;
         }
         try {
-            source.atOneRevision(() -> update(missed));
+            source.atOneRevision(this::update);
             missed.clear();
             source.onFailures(this, List.of());
         } catch (RuntimeException | Error e) {
@@ -170,15 +170,20 @@ public final class PropertyUpdates
         }
     }
 
-    /** The properties may be newer than the notification that named those keys. Whatever an event names must reach the beans first. */
-    private void update(Set<String> keys) {
+    /** Also adds to {@link #missed} what has changed after the notification, since the next event names that too. */
+    private Map<ConfigurableApplicationContext, PropertySnapshot> takeSnapshots() {
         Map<ConfigurableApplicationContext, PropertySnapshot> snapshots = new HashMap<>();
         contexts.forEach((each, running) -> {
             PropertySnapshot now = running.snapshot();
             snapshots.put(each, now);
-            keys.addAll(now.keysChangedOrMovedSince(running.beans().properties()));
+            missed.addAll(now.keysChangedOrMovedSince(running.beans().properties()));
         });
-        ChangedProperties changed = ChangedProperties.of(keys, Objects.requireNonNull(snapshots.get(context)));
+        return snapshots;
+    }
+
+    private void update() {
+        Map<ConfigurableApplicationContext, PropertySnapshot> snapshots = takeSnapshots();
+        ChangedProperties changed = ChangedProperties.of(missed, Objects.requireNonNull(snapshots.get(context)));
         if (levels != null) {
             levels.update(changed);
         }
@@ -186,7 +191,7 @@ public final class PropertyUpdates
         contexts.forEach((each, running) -> {
             ChangedProperties own = each.equals(context)
                     ? changed
-                    : ChangedProperties.of(keys, Objects.requireNonNull(snapshots.get(each)));
+                    : ChangedProperties.of(missed, Objects.requireNonNull(snapshots.get(each)));
             ChangeEvents.addDifferences(
                     running.beans().properties(),
                     own.snapshot(),
