@@ -79,9 +79,11 @@ final class HangingDecoderTest {
         node.schema(ORDERS).set(Rule.parse("name", "regex=[a-z]+")).join();
         writeAndRequest("warm");
         Setting<String> host = orders.setting("host", hanging, "none");
+        Token earlier = node.token();
         CompletableFuture<?> own = hang();
 
         writeAndRequest("beside");
+        node.awaitAtLeast(earlier, PATIENCE).join();
 
         assertThat(node.status().rejectedValues()).as("it is not late yet").isEmpty();
         assertThat(own).isNotDone();

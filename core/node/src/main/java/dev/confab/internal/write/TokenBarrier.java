@@ -225,7 +225,7 @@ public final class TokenBarrier implements ReplicaObserver {
     }
 
     private void complete(Wait wait, long revision) {
-        CompletableFuture<Void> all = wait.shown.apply(revision);
+        CompletableFuture<Void> all = wait.shown.apply(wait.token.revision());
         wait.future.whenComplete((told, failure) -> all.cancel(false)); // at its deadline
         all.whenComplete((nothing, failure) -> {
             if (failure == null) {

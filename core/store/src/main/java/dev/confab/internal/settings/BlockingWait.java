@@ -2,6 +2,7 @@ package dev.confab.internal.settings;
 
 import dev.confab.internal.text.Log;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,8 +33,8 @@ public final class BlockingWait {
     public void await(Duration atMost) {
         long revision = barrier.readableRevision();
         try {
-            barrier.whenShown()
-                    .get(Math.min(atMost.toNanos(), SettingBarrier.WAIT_MAX.toNanos()), TimeUnit.NANOSECONDS);
+            Duration bounded = Collections.min(List.of(atMost, SettingBarrier.WAIT_MAX));
+            barrier.whenShown().get(bounded.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {

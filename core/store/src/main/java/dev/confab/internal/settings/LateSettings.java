@@ -36,7 +36,8 @@ final class LateSettings {
         Map<Binding<?>, Rejection> before = present;
         Map<Binding<?>, Rejection> late = new LinkedHashMap<>();
         lagging.forEach((binding, runs) -> {
-            if (binding.isLate(nowNanos) || (before.containsKey(binding) && isSkipped(runs.get(0)))) {
+            if (binding.isLate(nowNanos)
+                    || (before.containsKey(binding) && runs.get(0).isOvertaken())) {
                 late.put(binding, binding.lateness());
             }
         });
@@ -47,10 +48,6 @@ final class LateSettings {
             }
         });
         lagging.forEach((binding, runs) -> release(binding, runs, nowNanos));
-    }
-
-    private static boolean isSkipped(PendingRun run) {
-        return run.status() == Status.STUCK || run.status() == Status.SKIPPED;
     }
 
     private void release(Binding<?> binding, List<PendingRun> runs, long nowNanos) {

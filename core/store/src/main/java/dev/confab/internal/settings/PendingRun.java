@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +16,7 @@ final class PendingRun {
         AWAITED,
         /** Its binding made no progress for too long. */
         STUCK,
-        /** It follows a stuck one, or the JVM is short of resources. */
+        /** Its binding has not caught up since it was stuck, or the JVM is short of resources. */
         SKIPPED,
         ENDED
     }
@@ -26,6 +27,7 @@ final class PendingRun {
     private final long createdNanos;
     private long from;
     private long to;
+    private boolean isQueued;
     private boolean hasBegun;
     private volatile Status status;
 
@@ -50,6 +52,10 @@ final class PendingRun {
         return from <= revision && revision <= to;
     }
 
+    boolean isOfOneRevision() {
+        return from == to;
+    }
+
     void extend(long otherFrom, long otherTo) {
         from = Math.min(from, otherFrom);
         to = Math.max(to, otherTo);
@@ -57,6 +63,14 @@ final class PendingRun {
 
     long createdNanos() {
         return createdNanos;
+    }
+
+    /** Adds it to that queue, unless it was added before. */
+    void queueOnce(Queue<PendingRun> queue) {
+        if (!isQueued) {
+            queue.add(this);
+            isQueued = true;
+        }
     }
 
     boolean hasBegun() {
@@ -73,6 +87,11 @@ final class PendingRun {
 
     boolean isAwaited() {
         return status == Status.AWAITED;
+    }
+
+    /** Whether it has yet to end, although listeners and syncs have gone on. */
+    boolean isOvertaken() {
+        return status == Status.STUCK || status == Status.SKIPPED;
     }
 
     /** Follow it with {@link #notifyWaiters}. An ended run stays ended. */
@@ -94,6 +113,9 @@ final class PendingRun {
 
     /** Completes when this run has ended, however late. Cancel it if nobody waits any more, or a run that hangs would keep it. */
     CompletableFuture<Void> whenEnded() {
+        if (status == Status.ENDED) { // its waiters may have been notified already
+            return SettingBarrier.SHOWN;
+        }
         CompletableFuture<Void> ended = new CompletableFuture<>();
         untilEnded.add(ended);
         var unused = ended.whenComplete((done, failure) -> untilEnded.remove(ended));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +73,7 @@ public final class SettingBarrier {
         }
         for (Iterator<PendingRun> runs = inOrder.descendingIterator(); runs.hasNext(); ) {
             PendingRun run = runs.next();
-            if (run.isAwaited() && run.from() <= revision) {
+            if (run.from() <= revision) {
                 return isClosed ? CompletableFuture.failedFuture(closed()) : run.whenReleasedInOrder();
             }
         }
@@ -83,24 +84,23 @@ public final class SettingBarrier {
      * Returns what a write waits for: the settings that its revision has changed, even if they are late, and those that read its keys and
      * are not. Cancel the future if nobody waits any more.
      *
-     * @param readers the bindings that read its keys; asked only if any binding lags
+     * @param readers the bindings that read its keys
+     * @param mayHaveChanged says whether it is among the revisions of a run that has several
      */
-    CompletableFuture<Void> whenWritten(Outcome outcome, Supplier<Set<Binding<?>>> readers) {
-        if (!isAnyLagging()) {
-            return SHOWN;
-        }
-        Set<Binding<?>> reading = readers.get();
+    synchronized CompletableFuture<Void> whenWritten(
+            Outcome outcome, Set<Binding<?>> readers, Predicate<Binding<?>> mayHaveChanged) {
+        long revision = outcome.revision();
         List<CompletableFuture<Void>> waits = new ArrayList<>();
-        synchronized (this) {
-            pending.forEach((binding, runs) -> runs.forEach(run -> {
-                if (outcome instanceof Outcome.Committed && run.includes(outcome.revision())) {
-                    waits.add(run.whenEnded());
-                } else if (run.isAwaited() && run.from() <= outcome.revision() && reading.contains(binding)) {
-                    waits.add(run.whenReleased());
-                }
-            }));
-            return allOf(waits);
-        }
+        pending.forEach((binding, runs) -> runs.forEach(run -> {
+            if (outcome instanceof Outcome.Committed
+                    && run.includes(revision)
+                    && (run.isOfOneRevision() || mayHaveChanged.test(binding))) {
+                waits.add(run.whenEnded());
+            } else if (run.isAwaited() && run.from() <= revision && readers.contains(binding)) {
+                waits.add(run.whenReleased());
+            }
+        }));
+        return allOf(waits);
     }
 
     /** Returns a future that completes when that binding shows all changes so far, even if it is late. */
@@ -155,16 +155,16 @@ public final class SettingBarrier {
 
     /** That binding shows those revisions only after a run that has yet to begin; ask for it afterwards. On the node loop. */
     synchronized void expectRun(Binding<?> binding, long from, long to, long nowNanos) {
-        List<PendingRun> runs = pending.computeIfAbsent(binding, any -> new ArrayList<>(2));
+        List<PendingRun> runs = new ArrayList<>(pending.getOrDefault(binding, List.of()));
         PendingRun last = runs.isEmpty() ? null : runs.get(runs.size() - 1);
-        if (last != null && !last.hasBegun()) {
-            last.extend(from, to);
-            return;
+        if (last == null || last.hasBegun()) {
+            last = new PendingRun(
+                    from, to, last != null && last.isOvertaken() ? Status.SKIPPED : Status.AWAITED, nowNanos);
+            runs.add(last);
+            pending.put(binding, runs);
         }
-        Status status = last != null && last.status() == Status.STUCK ? Status.SKIPPED : Status.AWAITED;
-        PendingRun run = new PendingRun(from, to, status, nowNanos);
-        runs.add(run);
-        inOrder.add(run);
+        last.extend(from, to);
+        last.queueOnce(inOrder); // also if an Error cut the last call short
     }
 
     /** All runs for that state are expected. On the node loop. */

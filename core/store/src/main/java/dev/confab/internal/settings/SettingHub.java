@@ -206,7 +206,13 @@ public final class SettingHub implements LayeredViews.Observer {
      * @param keys those of the write, by namespace; an empty set means every key of that namespace. Asked only if any setting lags
      */
     public CompletableFuture<Void> whenWritten(Outcome outcome, Supplier<Map<String, Set<String>>> keys) {
-        return barrier.whenWritten(outcome, () -> bindingIndex.reading(keys.get()));
+        if (!barrier.isAnyLagging()) {
+            return SettingBarrier.SHOWN;
+        }
+        Map<String, Set<String>> written = keys.get();
+        Set<Binding<?>> readers = bindingIndex.reading(written);
+        // The end of a rollout names no keys.
+        return barrier.whenWritten(outcome, readers, binding -> written.isEmpty() || readers.contains(binding));
     }
 
     public BlockingWait blockingWait() {

@@ -1,6 +1,7 @@
 package dev.confab.internal.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.confab.fixtures.SeededTest;
 import dev.confab.gossip.wire.PeerId;
@@ -224,6 +225,53 @@ final class SettingBarrierTest {
         runAll(workers);
         assertThat(own).allMatch(CompletableFuture::isDone);
         assertThat(size.get()).isEqualTo(changed);
+    }
+
+    @Test
+    void shouldNotHoldAWriteOfOtherKeysBetweenTwoChangesOfASetting() {
+        Setting<Long> size = made("size");
+        long first = put("size");
+        long between = put("other");
+        put("size");
+
+        assertThat(whenWritten(new Outcome.Committed(between, true), "other")).isCompleted();
+        assertThat(whenWritten(new Outcome.Committed(first, true), "size")).isNotDone();
+        assertThat(size.get()).isZero();
+    }
+
+    @Test
+    void shouldNotHoldAWriteThatAsksWhileItsRunEnds() {
+        Setting<Long> size = made("size");
+        Outcome outcome = new Outcome.Committed(put("size"), true);
+        CompletableFuture<CompletableFuture<Void>> second =
+                whenWritten(outcome, "size").thenApply(done -> whenWritten(outcome, "size"));
+        var unused = second.thenAccept(asked -> heard.add(asked.isDone()));
+
+        runAll(workers);
+
+        assertThat(heard).containsExactly(true);
+        assertThat(size.get()).isEqualTo(outcome.revision());
+    }
+
+    @Test
+    void shouldWaitOnlyOnceForASettingThatIsLateAtEachRun() {
+        Setting<Long> size = made("size");
+        put("size");
+        whileDecoding = () -> {
+            heard.add(barrier.whenShown(put("size")).isDone());
+            pass(Binding.PATIENCE.plusSeconds(1));
+        };
+
+        IntStream.range(0, 4).forEach(run -> workers.remove(0).run());
+
+        assertThat(heard).containsExactly(false, true, true, true);
+        assertThat(size.get()).isLessThan(replica.state().revision());
+    }
+
+    @Test
+    void shouldTakeAnyTimeoutForABlockingWait() {
+        assertThatCode(() -> hub.blockingWait().await(Duration.ofMillis(Long.MAX_VALUE)))
+                .doesNotThrowAnyException();
     }
 
     @Test
