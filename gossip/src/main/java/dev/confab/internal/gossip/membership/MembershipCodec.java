@@ -148,9 +148,9 @@ public final class MembershipCodec {
         return new ProbePayload(HeadCodec.read(reader), reader.readBoolean());
     }
 
-    /** One more than the age, 0 where there is none. */
+    /** One more than the age; 0 if there is none, or if the receiver would drop the answer for it and suspect this node. */
     private static void writeAge(WireWriter writer, OptionalLong millis) {
-        writer.writeVarLong(millis.isPresent() ? millis.getAsLong() + 1 : 0);
+        writer.writeVarLong(millis.orElse(AGE_MILLIS_MAX) < AGE_MILLIS_MAX ? millis.getAsLong() + 1 : 0);
     }
 
     private static OptionalLong readAge(WireReader reader) {

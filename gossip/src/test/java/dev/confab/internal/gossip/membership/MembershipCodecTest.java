@@ -15,6 +15,7 @@ import dev.confab.internal.gossip.wire.GoldenFile;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.UnknownMessageException;
 import dev.confab.internal.gossip.wire.WireWriter;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -135,12 +136,29 @@ class MembershipCodecTest {
     /** Proves that an age at which a clock would wrap round is nonsense, not the youngest of all. */
     @Test
     void shouldRefuseAnAgeThatNoClockCounts() {
-        byte[] bytes = MembershipCodec.encode(new MembershipMessage.Ack(
-                7, ProbePayload.NONE, OptionalLong.of(Long.MAX_VALUE / 1_000_000 + 1), List.of()));
+        byte[] bare = MembershipCodec.encode(ackWith(OptionalLong.empty())); // ends with the age, and no updates
+        byte[] age =
+                WireWriter.create().writeVarLong(Long.MAX_VALUE / 1_000_000 + 2).toBytes();
+        byte[] bytes = Arrays.copyOf(bare, bare.length - 1 + age.length);
+        System.arraycopy(age, 0, bytes, bare.length - 2, age.length);
 
         assertThatThrownBy(() -> MembershipCodec.decode(bytes))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageContaining("the age of a view must be 0 to 315576000000 ms");
+    }
+
+    /** Steps of the wall clock can add up to any age, and a dropped answer would make the node a suspect. */
+    @Test
+    void shouldLeaveOutAnAgeThatTheReceiverWouldRefuse() {
+        MembershipMessage oldest = ackWith(OptionalLong.of(315_575_999_999L));
+        MembershipMessage tooOld = ackWith(OptionalLong.of(315_576_000_000L));
+
+        assertThat(MembershipCodec.decode(MembershipCodec.encode(oldest))).isEqualTo(oldest);
+        assertThat(MembershipCodec.decode(MembershipCodec.encode(tooOld))).isEqualTo(ackWith(OptionalLong.empty()));
+    }
+
+    private static MembershipMessage ackWith(OptionalLong ageMillis) {
+        return new MembershipMessage.Ack(7, ProbePayload.NONE, ageMillis, List.of());
     }
 
     private static byte[] chain() {
