@@ -102,7 +102,7 @@ final class GoneAddresses {
     }
 
     private long viewAgeNanos(long nowNanos) {
-        return viewAge.nanos(entries.head().epoch(), nowNanos).orElse(Long.MAX_VALUE);
+        return viewAge.unconfirmedNanos(entries.head().epoch(), nowNanos).orElse(Long.MAX_VALUE);
     }
 
     private Set<Address> gone(long nowNanos) {

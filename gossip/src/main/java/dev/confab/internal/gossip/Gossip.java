@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ public final class Gossip implements Steppable {
     private final GossipListener listener;
     private final long startIncarnation;
     private final EntryLog entries;
-    private final ViewAge viewAge = new ViewAge();
+    private final ViewAge viewAge;
     private final GossipMessenger gossipMessenger;
     private final FormationEndpoint formation;
     private final MembershipEndpoint membership;
@@ -62,14 +61,15 @@ public final class Gossip implements Steppable {
             EntryLog entries,
             Transport transport,
             NodeLoop loop,
-            LongSupplier nanoTime,
+            AgeClock clock,
             Random random,
             GossipListener listener) {
         this.transport = transport;
         this.listener = listener;
         this.startIncarnation = self.incarnation();
         this.entries = entries;
-        this.gossipMessenger = new GossipMessenger(transport, loop, this, nanoTime, this::onRefused);
+        this.viewAge = new ViewAge(clock);
+        this.gossipMessenger = new GossipMessenger(transport, loop, this, clock::awakeNanos, this::onRefused);
         this.formation = new FormationEndpoint(
                 formation, () -> entries.head().revision() > 0, gossipMessenger, listener::onFormation);
         this.membership = new MembershipEndpoint(self, options, entries, viewAge, gossipMessenger, random, listener);
@@ -139,7 +139,7 @@ public final class Gossip implements Steppable {
      * that has come to {@code head}. It goes from here to all others, in the answers to their probes.
      */
     public void confirmed(Head head, long asOfNanos) {
-        viewAge.hear(head, asOfNanos, entries.head());
+        viewAge.hear(head, asOfNanos, 0, entries.head());
     }
 
     /** How old this node's log is at most. Thread-safe. */

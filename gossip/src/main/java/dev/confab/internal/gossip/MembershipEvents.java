@@ -78,15 +78,15 @@ final class MembershipEvents implements MembershipHost {
     }
 
     @Override
-    public OptionalLong viewAgeMillis(long nowNanos) {
+    public OptionalLong viewAgeMillis() {
         Head own = entries.head();
         age.reach(own);
-        return age.millis(own.epoch(), nowNanos);
+        return age.millis(own.epoch(), age.clock().nanos());
     }
 
     @Override
     public void onConfirmed(Head head, long askedNanos, long ageMillis) {
-        age.hear(head, askedNanos - TimeUnit.MILLISECONDS.toNanos(ageMillis), entries.head());
+        age.hear(head, askedNanos, TimeUnit.MILLISECONDS.toNanos(ageMillis), entries.head());
     }
 
     @Override

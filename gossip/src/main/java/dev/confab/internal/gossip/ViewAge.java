@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  * answer was made after the question, so the way there and back is covered, however long it took, and no clocks are compared.
  * What is said counts as soon as this node's view has come to that head. Words that nobody asked for say nothing of time.
  *
- * <p>By a monotonic clock which is not corrected for pauses: a process that stood still comes back with an old view. Clocks of
- * different machines may run differently fast; ages are counted too high by 1 in 1,024, which is twice what a clock is
- * slewed by. A clock that stands still while the machine sleeps, as that of a notebook, does not see that time.
+ * <p>Confirmations come with times of the monotonic clock, and the age adds what the {@link AgeClock} has jumped since the question. So a
+ * process that stood still, or whose machine slept, comes back with an old view. Clocks of different machines may run differently fast;
+ * ages are counted too high by 1 in 1,024, which is twice what a clock is slewed by.
  *
- * <p>Confined to the node loop, but for {@link #nanos} and {@link #millis}.
+ * <p>Confined to the node loop, but for the methods that say otherwise.
  */
 public final class ViewAge {
 
@@ -29,6 +29,7 @@ public final class ViewAge {
     private static final int CLOCK_ERROR_SHIFT = 10;
     private static final long MILLI = 1_000_000L;
 
+    private final AgeClock clock;
     private final List<Word> waiting = new ArrayList<>();
     private volatile @Nullable Word confirmed;
     private volatile OwnWord own = epoch -> OptionalLong.empty();
@@ -41,7 +42,8 @@ public final class ViewAge {
         OptionalLong asOfNanos(Epoch epoch);
     }
 
-    private record Word(Head head, long asOfNanos) {
+    /** @param addedNanos how far the {@link AgeClock} was ahead of the monotonic one at the question */
+    private record Word(Head head, long asOfNanos, long addedNanos) {
 
         private boolean isReachedBy(Head own) {
             return own.epoch().equals(head.epoch()) && own.revision() >= head.revision();
@@ -61,23 +63,53 @@ public final class ViewAge {
         }
     }
 
-    ViewAge() {}
+    ViewAge(AgeClock clock) {
+        this.clock = clock;
+    }
+
+    /** The clock to read for {@link #nanos}. Thread-safe. */
+    public AgeClock clock() {
+        return clock;
+    }
 
     /** Asks that as well from now on, whenever the age is wanted: so it need not be told each time that it has become younger. */
     public void ask(OwnWord word) {
         own = word;
     }
 
-    /** The age, in nanoseconds; absent where nobody has confirmed a view of that epoch in this process. Thread-safe. */
+    /**
+     * The age, in nanoseconds; absent if nobody has confirmed a view of that epoch in this process. Thread-safe.
+     *
+     * @param nowNanos by {@link AgeClock#nanos}
+     */
     public OptionalLong nanos(Epoch epoch, long nowNanos) {
+        return since(epoch, nowNanos, true);
+    }
+
+    /**
+     * For how long this node has run without a confirmation. It leaves out sleeps, so no step of the wall clock changes it: use it to decide
+     * whether there is a leader, and never as the age of the view. Thread-safe.
+     *
+     * @param nowNanos by the monotonic clock
+     */
+    public OptionalLong unconfirmedNanos(Epoch epoch, long nowNanos) {
+        return since(epoch, nowNanos, false);
+    }
+
+    private OptionalLong since(Epoch epoch, long nowNanos, boolean countsSleep) {
         OptionalLong here = own.asOfNanos(epoch);
         Word last = confirmed;
-        boolean isHeard = last != null && last.head.epoch().equals(epoch);
-        if (here.isEmpty() && !isHeard) {
-            return OptionalLong.empty();
+        long elapsed = Long.MAX_VALUE;
+        if (here.isPresent()) {
+            elapsed = nowNanos - (countsSleep ? clock.nanosAt(here.getAsLong()) : here.getAsLong());
         }
-        long byOwn = here.isPresent() ? nowNanos - here.getAsLong() : Long.MAX_VALUE;
-        long elapsed = Math.max(0, isHeard ? Math.min(byOwn, nowNanos - last.asOfNanos) : byOwn);
+        if (last != null && last.head.epoch().equals(epoch)) {
+            elapsed = Math.min(elapsed, nowNanos - last.asOfNanos - (countsSleep ? last.addedNanos : 0));
+        }
+        return elapsed == Long.MAX_VALUE ? OptionalLong.empty() : withClockError(Math.max(0, elapsed));
+    }
+
+    private static OptionalLong withClockError(long elapsed) {
         return OptionalLong.of(elapsed + (elapsed >> CLOCK_ERROR_SHIFT) + 1);
     }
 
@@ -88,12 +120,13 @@ public final class ViewAge {
     }
 
     /**
-     * Takes the word that all which was acknowledged before {@code asOfNanos} is in a view at {@code head}.
+     * Takes the answer that a view at {@code head} was at most {@code ageNanos} old when this node asked.
      *
+     * @param askedNanos by the monotonic clock
      * @param own where this node's view is
      */
-    void hear(Head head, long asOfNanos, Head own) {
-        Word word = new Word(head, asOfNanos);
+    void hear(Head head, long askedNanos, long ageNanos, Head own) {
+        Word word = new Word(head, askedNanos - ageNanos, clock.nanosAt(askedNanos) - askedNanos);
         if (waiting.stream().noneMatch(known -> known.isAsGoodAs(word))) {
             waiting.removeIf(word::isAsGoodAs);
             if (waiting.size() < WORDS_MAX || word.isReachedBy(own)) {

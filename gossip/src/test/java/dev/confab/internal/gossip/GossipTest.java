@@ -313,8 +313,9 @@ final class GossipTest {
 
     private Gossip gossip(FormationProtocol formation) {
         MembershipOptions options = MembershipVariants.retention(RETENTION);
+        AgeClock clock = new AgeClock(() -> now, () -> now / 1_000_000);
         return new Gossip(
-                SELF, options, formation, log(), transport(), Runnable::run, () -> now, new Random(1), listener());
+                SELF, options, formation, log(), transport(), Runnable::run, clock, new Random(1), listener());
     }
 
     private Transport transport() {

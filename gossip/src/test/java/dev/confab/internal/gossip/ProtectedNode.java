@@ -63,7 +63,8 @@ final class ProtectedNode {
         GossipListener listener = proxy(GossipListener.class, (name, ignored) -> name.equals("isVoter") ? false : null);
         EntryLog log = proxy(EntryLog.class, (name, ignored) -> Head.EMPTY);
         messenger = new GossipMessenger(transport, tasks::add, null, () -> nowNanos, (by, reason) -> {});
-        membership = new MembershipEndpoint(SELF, options, log, new ViewAge(), messenger, new Random(1), listener);
+        ViewAge age = new ViewAge(new AgeClock(() -> nowNanos, () -> nowNanos / 1_000_000));
+        membership = new MembershipEndpoint(SELF, options, log, age, messenger, new Random(1), listener);
         finder = new VoterFinder(transport, membership, messenger);
         membership.open((by, from, head) -> {});
         finder.open();

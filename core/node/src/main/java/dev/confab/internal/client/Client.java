@@ -1,5 +1,6 @@
 package dev.confab.internal.client;
 
+import dev.confab.internal.gossip.AgeClock;
 import dev.confab.internal.health.ClientHealth;
 import dev.confab.internal.health.Health;
 import dev.confab.internal.health.Liveness;
@@ -76,7 +77,7 @@ public final class Client extends Instance {
         this.upstream = requests.upstream();
         this.file = file;
         this.readiness = new Readiness(name().name(), new PeerRejections(System::nanoTime));
-        this.fetcher = new Fetcher(requests, options.liveWithin(), local, threads, file);
+        this.fetcher = new Fetcher(requests, options.liveWithin(), local, threads, file, AgeClock.system());
         this.poller = new Poller(fetcher, threads, options.liveWithin(), new SplittableRandom(), this::afterPoll);
         boolean takesPart = settings.rollouts() == ClientSettings.Rollouts.CANDIDATES;
         this.trials = new ClientTrials(

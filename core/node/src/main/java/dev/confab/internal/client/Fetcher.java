@@ -3,6 +3,7 @@ package dev.confab.internal.client;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.Head;
 import dev.confab.internal.client.ExcerptRequests.Answer;
+import dev.confab.internal.gossip.AgeClock;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.state.State;
@@ -34,6 +35,7 @@ final class Fetcher {
     private final LocalState local;
     private final NodeThreads threads;
     private final Optional<ExcerptFile> file;
+    private final AgeClock clock;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile @Nullable Confirmed confirmed;
     private volatile boolean hasBeenAnswered;
@@ -58,13 +60,21 @@ final class Fetcher {
             Duration liveWithin,
             LocalState local,
             NodeThreads threads,
-            Optional<ExcerptFile> file) {
+            Optional<ExcerptFile> file,
+            AgeClock clock) {
         this.requests = requests;
         this.url = requests.upstream().url();
         this.liveWithin = liveWithin;
         this.local = local;
         this.threads = threads;
         this.file = file;
+        this.clock = clock;
+        this.appliedNanos = clock.nanos();
+    }
+
+    /** All times of this class are by {@link AgeClock#nanos}, so an answer that comes after a sleep confirms only the time before it. */
+    AgeClock clock() {
+        return clock;
     }
 
     /**
@@ -86,7 +96,7 @@ final class Fetcher {
 
     private boolean fetchFirst() throws RequestFailure {
         State own = local.replica().state();
-        long askedNanos = System.nanoTime();
+        long askedNanos = clock.nanos();
         Answer answer = requests.whole();
         hasBeenAnswered = true;
         if (answer.isLive(liveWithin)) {
@@ -102,7 +112,7 @@ final class Fetcher {
     }
 
     private boolean fetchNext(Duration waitMax) throws RequestFailure {
-        long askedNanos = System.nanoTime();
+        long askedNanos = clock.nanos();
         boolean isWhole = needsWhole || askedNanos - appliedNanos > SILENCE_MAX.toNanos();
         State own = local.replica().state();
         return isWhole
@@ -123,7 +133,7 @@ final class Fetcher {
         boolean hasNews = own.head().isBehind(head)
                 && (answer.parts().namespaceCount() > 0
                         || !head.epoch().equals(own.head().epoch()));
-        long tookMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - askedNanos);
+        long tookMillis = TimeUnit.NANOSECONDS.toMillis(clock.nanos() - askedNanos);
         onLoop(() -> {
             take(next, hasNews);
             areRolloutsOffered = answer.rolloutsTag().isPresent();
@@ -131,7 +141,9 @@ final class Fetcher {
                     .ifPresent(millis -> confirm(new Confirmed(
                             head.epoch(), askedNanos + TimeUnit.MILLISECONDS.toNanos(Math.min(millis, tookMillis)))));
         });
-        appliedNanos = askedNanos;
+        if (askedNanos - appliedNanos > 0) {
+            appliedNanos = askedNanos;
+        }
         if (isWhole) {
             needsWhole = false;
         }
@@ -164,7 +176,7 @@ final class Fetcher {
     /** How long the view stays live without another answer; at most zero if it is not live. */
     Duration liveFor() {
         Confirmed last = confirmed;
-        return last == null ? Duration.ZERO : liveWithin.minusNanos(System.nanoTime() - last.asOfNanos());
+        return last == null ? Duration.ZERO : liveWithin.minusNanos(clock.nanos() - last.asOfNanos());
     }
 
     /** The age of the replica; empty if no node has confirmed a state of that epoch. */

@@ -1,6 +1,7 @@
 package dev.confab.internal.client;
 
 import dev.confab.gossip.wire.Epoch;
+import dev.confab.internal.gossip.AgeClock;
 import dev.confab.internal.health.ClientHealth;
 import dev.confab.internal.local.NodeThreads;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
 /** Keeps one request waiting at the URL, and backs off with jitter while they fail. Thread-safe. */
@@ -34,6 +36,7 @@ final class Poller implements ClientHealth.Contact {
     private final Duration waitMax;
     private final RandomGenerator random;
     private final Runnable afterPoll;
+    private final AtomicBoolean isRefreshing = new AtomicBoolean();
     private volatile Outcome last = new Outcome(Optional.empty(), 0, false);
     private volatile boolean hasBeenServed;
 
@@ -54,6 +57,7 @@ final class Poller implements ClientHealth.Contact {
     }
 
     void start() {
+        clock().onJump(this::refresh);
         threads.request(this::poll, Duration.ZERO);
     }
 
@@ -78,6 +82,29 @@ final class Poller implements ClientHealth.Contact {
     @Override
     public OptionalLong nanos(Epoch epoch, long nowNanos) {
         return fetcher.ageNanos(epoch, nowNanos);
+    }
+
+    @Override
+    public AgeClock clock() {
+        return fetcher.clock();
+    }
+
+    /** After a sleep or a clock step, the waiting poll confirms only the time before it, and its connection may be dead. */
+    private void refresh() {
+        threads.wakeLoop(); // the view may no longer be live
+        if (hasBeenServed && isRefreshing.compareAndSet(false, true)) {
+            threads.request(this::fetchBesidePoll, Duration.ZERO);
+        }
+    }
+
+    private void fetchBesidePoll() {
+        try {
+            fetcher.fetch(Duration.ZERO);
+        } catch (RequestFailure e) {
+            // the polls report it
+        } finally {
+            isRefreshing.set(false);
+        }
     }
 
     /** The first poll and those after a failure do not wait, so that the view is confirmed at once. */

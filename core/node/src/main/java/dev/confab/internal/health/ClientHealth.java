@@ -1,5 +1,6 @@
 package dev.confab.internal.health;
 
+import dev.confab.internal.gossip.AgeClock;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
@@ -18,6 +19,9 @@ public final class ClientHealth extends Health {
 
         /** Whether the last poll has failed; false while the first is under way. */
         boolean isFailing();
+
+        /** The clock that the age counts by. */
+        AgeClock clock();
     }
 
     public ClientHealth(
@@ -33,7 +37,8 @@ public final class ClientHealth extends Health {
                 local,
                 readiness,
                 new ConnectionMonitor(options.node().name(), threads.listeners(), System::nanoTime),
-                contact);
+                contact,
+                contact.clock());
         this.contact = contact;
         this.isDiskFailing = isDiskFailing;
     }

@@ -1,5 +1,6 @@
 package dev.confab.internal.health;
 
+import dev.confab.internal.gossip.AgeClock;
 import dev.confab.internal.gossip.Steppable;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
@@ -28,7 +29,8 @@ public abstract sealed class Health implements Steppable permits NodeHealth, Cli
             LocalState local,
             Readiness readiness,
             ConnectionMonitor connection,
-            Age ofReplica) {
+            Age ofReplica,
+            AgeClock clock) {
         this.options = options;
         this.supervisor = supervisor;
         this.local = local;
@@ -41,8 +43,7 @@ public abstract sealed class Health implements Steppable permits NodeHealth, Cli
                         ofReplica,
                         () -> local.replica().state().head(),
                         () -> local.view().position().head());
-        this.viewFreshness =
-                new ViewFreshness(local.replica(), ofView, local.view()::isShowingBundle, System::nanoTime);
+        this.viewFreshness = new ViewFreshness(local.replica(), ofView, local.view()::isShowingBundle, clock);
     }
 
     abstract ConnectionStates.Facts facts(boolean hearsOthers);
@@ -64,7 +65,12 @@ public abstract sealed class Health implements Steppable permits NodeHealth, Cli
 
     /** Whether the view is at most {@code liveWithin} old. */
     public final boolean isLive() {
-        return viewAge().filter(age -> age.compareTo(options.liveWithin()) <= 0).isPresent();
+        return isLive(viewAge());
+    }
+
+    /** Whether a view of that {@link #viewAge} is live. */
+    public final boolean isLive(Optional<Duration> viewAge) {
+        return viewAge.filter(age -> age.compareTo(options.liveWithin()) <= 0).isPresent();
     }
 
     /** The loop keeps that state, so it counts only while the loop works. */

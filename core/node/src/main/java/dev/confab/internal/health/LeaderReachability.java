@@ -95,6 +95,6 @@ public final class LeaderReachability {
     private boolean isConfirmedSince(long nanos) {
         long now = nanoTime.getAsLong();
         Epoch epoch = context.replica().state().head().epoch();
-        return context.gossip().viewAge().nanos(epoch, now).orElse(Long.MAX_VALUE) < now - nanos;
+        return context.gossip().viewAge().unconfirmedNanos(epoch, now).orElse(Long.MAX_VALUE) < now - nanos;
     }
 }

@@ -49,7 +49,8 @@ public final class NodeHealth extends Health {
                 local,
                 context.readiness(),
                 connection,
-                context.gossip().viewAge()::nanos);
+                context.gossip().viewAge()::nanos,
+                context.gossip().viewAge().clock());
         this.gossip = context.gossip();
         this.voterLifecycle = voterLifecycle;
         this.others = new OtherMembers(options.node());

@@ -1,5 +1,6 @@
 package dev.confab.internal.health;
 
+import dev.confab.internal.gossip.AgeClock;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.State;
 import dev.confab.internal.write.RecentView.Age;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /**
  * How old the view is that readers see now, and who waits for it to become younger. Before the first commit there is no view, for on
@@ -23,14 +23,14 @@ final class ViewFreshness {
     private final Replica replica;
     private final Age age;
     private final BooleanSupplier isShowingBundle;
-    private final LongSupplier nanoTime;
+    private final AgeClock clock;
     private boolean isClosed;
 
-    ViewFreshness(Replica replica, Age age, BooleanSupplier isShowingBundle, LongSupplier nanoTime) {
+    ViewFreshness(Replica replica, Age age, BooleanSupplier isShowingBundle, AgeClock clock) {
         this.replica = replica;
         this.age = age;
         this.isShowingBundle = isShowingBundle;
-        this.nanoTime = nanoTime;
+        this.clock = clock;
     }
 
     /** Absent where nobody confirmed a view of the present epoch in this process. What is read after this is no older. */
@@ -39,7 +39,7 @@ final class ViewFreshness {
         if (state.revision() == 0) {
             return Optional.empty();
         }
-        OptionalLong nanos = age.nanos(state.head().epoch(), nanoTime.getAsLong());
+        OptionalLong nanos = age.nanos(state.head().epoch(), clock.nanos());
         return nanos.isPresent() ? Optional.of(Duration.ofNanos(nanos.getAsLong())) : Optional.empty();
     }
 
@@ -55,10 +55,10 @@ final class ViewFreshness {
      */
     synchronized boolean await(Duration bound, Duration atMost, BooleanSupplier isUseless) {
         Duration longest = atMost.compareTo(WAIT_MAX) > 0 ? WAIT_MAX : atMost;
-        long untilNanos = nanoTime.getAsLong() + longest.toNanos();
+        long untilNanos = clock.awakeNanos() + longest.toNanos();
         try {
             while (!isClosed && !isYoungerThan(bound)) {
-                long leftNanos = untilNanos - nanoTime.getAsLong();
+                long leftNanos = untilNanos - clock.awakeNanos();
                 if (leftNanos <= 0 || isUseless.getAsBoolean()) {
                     return false;
                 }

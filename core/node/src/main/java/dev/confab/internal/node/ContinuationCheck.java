@@ -51,7 +51,11 @@ final class ContinuationCheck {
     /** Whether a leader has confirmed this node's view within that time. */
     boolean wasConfirmedWithin(Duration time) {
         Epoch epoch = context.replica().state().head().epoch();
-        return context.gossip().viewAge().nanos(epoch, System.nanoTime()).orElse(Long.MAX_VALUE) <= time.toNanos();
+        return context.gossip()
+                        .viewAge()
+                        .unconfirmedNanos(epoch, System.nanoTime())
+                        .orElse(Long.MAX_VALUE)
+                <= time.toNanos();
     }
 
     /** Returns the first reason not to continue from that state. Blocks. */

@@ -1,6 +1,7 @@
 package dev.confab.internal.node;
 
 import dev.confab.gossip.membership.MemberState;
+import dev.confab.internal.gossip.AgeClock;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.GossipListener;
 import dev.confab.internal.gossip.NodeLoop;
@@ -110,7 +111,7 @@ final class NodeNetwork {
                 new ReplicaLog(local.replica(), local.clusterBinding()),
                 transport,
                 loop,
-                System::nanoTime,
+                AgeClock.system(),
                 new Random(random.nextLong()), // a secure one would read from the kernel for each probe
                 listener);
     }

@@ -172,7 +172,7 @@ final class PodReadiness {
     private Optional<String> missingWithoutLeader() {
         Head own = head();
         long now = System.nanoTime();
-        OptionalLong age = context.gossip().viewAge().nanos(own.epoch(), now);
+        OptionalLong age = context.gossip().viewAge().unconfirmedNanos(own.epoch(), now);
         if (age.orElse(now - beginNanos) <= context.options().liveWithin().toNanos()) {
             return Optional.of("an answer from the leader");
         }

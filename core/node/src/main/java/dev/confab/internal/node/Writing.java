@@ -1,5 +1,6 @@
 package dev.confab.internal.node;
 
+import dev.confab.internal.gossip.ViewAge;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.replica.Replica;
@@ -51,7 +52,8 @@ final class Writing {
                 threads.supervisor().watch("the sender of writes"));
         this.writer = new Writer(sender, replica, catchUp, threads, System::nanoTime, shown);
         writer.finishBy(new BackupNotices(context.route()));
-        RecentView view = new RecentView(writer, replica, context.gossip().viewAge()::nanos, System::nanoTime);
+        ViewAge age = context.gossip().viewAge();
+        RecentView view = new RecentView(writer, replica, age::nanos, age.clock()::nanos);
         NodeChecks checks = new NodeChecks(context.options().keyring(), context.clock());
         this.checked = new CheckedWrites(writer, replica, checks, view, threads, System::nanoTime);
         this.tokens = new TokenBarrier(replica, catchUp, threads);

@@ -33,6 +33,7 @@ public final class RecentView {
         OptionalLong nanos(Epoch epoch, long nowNanos);
     }
 
+    /** @param nanoTime must count a sleep; see {@link dev.confab.internal.gossip.AgeClock#nanos} */
     public RecentView(Writer writer, Replica replica, Age viewAge, LongSupplier nanoTime) {
         this.writer = writer;
         this.replica = replica;
@@ -55,6 +56,7 @@ public final class RecentView {
 
     /** Asks the leader how far it is, and waits until the replica is there. The future fails as that of a write that was not made. */
     CompletableFuture<Void> refresh(Duration deadline) {
+        long askedNanos = nanoTime.getAsLong(); // the answer may wait in a buffer while the machine sleeps
         return writer.sync(deadline).handle((outcome, failure) -> {
             if (failure instanceof IndeterminateWriteException) {
                 throw new NoQuorumException(
@@ -68,7 +70,7 @@ public final class RecentView {
                                 + " within the deadline; call awaitReady() first, or try again",
                         null);
             }
-            recentUntilNanos = nanoTime.getAsLong() + AGE_MAX.toNanos();
+            recentUntilNanos = askedNanos + AGE_MAX.toNanos();
             return null;
         });
     }

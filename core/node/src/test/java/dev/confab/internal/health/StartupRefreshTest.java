@@ -3,6 +3,7 @@ package dev.confab.internal.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.AgeClock;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaLimits;
 import dev.confab.internal.state.State;
@@ -80,7 +81,7 @@ final class StartupRefreshTest {
 
     private StartupRefresh startWith(State copy) {
         Replica replica = new Replica(PeerId.of("a"), copy, ReplicaLimits.DEFAULT);
-        ViewFreshness view = new ViewFreshness(replica, (epoch, now) -> age, () -> false, System::nanoTime);
+        ViewFreshness view = new ViewFreshness(replica, (epoch, now) -> age, () -> false, AgeClock.system());
         SeedContacts nobody = new SeedContacts(List.of(), List.of(), System::nanoTime);
         return new StartupRefresh("a", replica, view, nobody, () -> hasDiskFailed, Clock.systemUTC(), System::nanoTime);
     }

@@ -3,7 +3,9 @@ package dev.confab.internal.health;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.fixtures.FakeMachine;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.AgeClock;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaLimits;
 import dev.confab.internal.state.State;
@@ -35,6 +37,24 @@ final class ViewFreshnessTest {
         clockOver(State.EMPTY).await(Duration.ofSeconds(1), Duration.ofMillis(1));
     }
 
+    @Test
+    void shouldCountASleepIntoTheAgeAndNotIntoAWait() {
+        FakeMachine machine = new FakeMachine();
+        long confirmedNanos = machine.clock.nanos();
+        Replica replica = new Replica(PeerId.of("a"), CommitHistory.founded().state(), ReplicaLimits.DEFAULT);
+        ViewFreshness view = new ViewFreshness(
+                replica, (epoch, now) -> OptionalLong.of(now - confirmedNanos), () -> false, machine.clock);
+        machine.sleep(LONG);
+
+        assertThat(view.age().orElseThrow()).isGreaterThanOrEqualTo(LONG);
+
+        view.await(Duration.ofSeconds(1), LONG, () -> {
+            machine.sleep(LONG);
+            return asked.incrementAndGet() == 3;
+        });
+        assertThat(asked).hasValue(3);
+    }
+
     /** The replica is young already, and what the application reads is still the bundle. */
     @Test
     void shouldWaitUntilTheBundleIsLifted() throws Exception {
@@ -58,7 +78,7 @@ final class ViewFreshnessTest {
 
     private ViewFreshness clockOver(State state) {
         Replica replica = new Replica(PeerId.of("a"), state, ReplicaLimits.DEFAULT);
-        return new ViewFreshness(replica, (epoch, now) -> OptionalLong.of(1), this::isShowingBundle, System::nanoTime);
+        return new ViewFreshness(replica, (epoch, now) -> OptionalLong.of(1), this::isShowingBundle, AgeClock.system());
     }
 
     private boolean isShowingBundle() {

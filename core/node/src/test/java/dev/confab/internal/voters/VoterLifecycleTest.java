@@ -9,6 +9,7 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.history.HistoryOptions;
+import dev.confab.internal.gossip.AgeClock;
 import dev.confab.internal.gossip.Gossip;
 import dev.confab.internal.gossip.GossipListener;
 import dev.confab.internal.gossip.membership.Formation;
@@ -138,7 +139,7 @@ final class VoterLifecycleTest {
                 new ReplicaLog(replica, clusterBinding),
                 transport,
                 threads.loop(),
-                System::nanoTime,
+                AgeClock.system(),
                 new Random(1),
                 new Deaf());
         CommitPublisher commitPublisher = new CommitPublisher(

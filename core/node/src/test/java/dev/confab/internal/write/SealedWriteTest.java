@@ -2,6 +2,7 @@ package dev.confab.internal.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.confab.internal.seal.Envelope;
 import dev.confab.internal.seal.Keyring;
@@ -111,6 +112,22 @@ final class SealedWriteTest {
 
         assertThatThrownBy(() -> withoutKey.write(publication).join()).hasMessageContaining("confab seal");
         assertThat(withoutKey.sent).noneMatch(bytes -> bytes.contains("checksum"));
+    }
+
+    @Test
+    void shouldAskTheLeaderAgainIfItsAnswerHasWaitedThroughASleep() {
+        TestWriters.Path node = cluster.start(Keyring.EMPTY);
+        CompletableFuture<Void> answer = node.holdAnswers();
+        CompletableFuture<Outcome> written = node.write(put("later", "k", SECRET));
+        await().until(() -> node.decided.get() > 0);
+        node.pull();
+
+        sealTo("later", FIRST);
+        node.sleptNanos.set(RecentView.AGE_MAX.toNanos());
+        answer.complete(null);
+
+        assertThat(written.join()).isInstanceOf(Outcome.Committed.class);
+        assertThat(node.sent).noneMatch(bytes -> bytes.contains(SECRET));
     }
 
     @Test

@@ -79,10 +79,13 @@ final class TestWriters implements AutoCloseable {
         final Replica replica = new Replica(NODE, State.EMPTY, ReplicaLimits.DEFAULT);
         final List<String> sent = new CopyOnWriteArrayList<>();
         final AtomicLong skippedNanos = new AtomicLong();
+        final AtomicLong sleptNanos = new AtomicLong();
+        final AtomicLong decided = new AtomicLong();
         final CheckedWrites writes;
         volatile OptionalLong viewAgeNanos = OptionalLong.empty();
         private volatile LongSupplier nanoTime = System::nanoTime;
         private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
+        private volatile CompletableFuture<Void> answers = CompletableFuture.completedFuture(null);
 
         private Path(Keyring keyring) {
             CommandSender sender = new CommandSender(
@@ -94,7 +97,8 @@ final class TestWriters implements AutoCloseable {
                     new Supervisor("a", System::nanoTime).watch("the sender"));
             Writer writer = new Writer(
                     sender, replica, this, threads, this::now, revision -> CompletableFuture.completedFuture(null));
-            RecentView view = new RecentView(writer, replica, (epoch, now) -> viewAgeNanos, this::now);
+            RecentView view =
+                    new RecentView(writer, replica, (epoch, now) -> viewAgeNanos, () -> now() + sleptNanos.get());
             writes = new CheckedWrites(
                     writer, replica, new NodeChecks(keyring, Clock.systemUTC()), view, threads, this::now);
         }
@@ -111,7 +115,10 @@ final class TestWriters implements AutoCloseable {
 
         private CompletableFuture<List<Answer>> deliver(byte[] items, BearerToken token, Duration atMost) {
             sent.add(new String(items, ISO_8859_1));
-            return gate.thenCompose(open -> ledger.propose(items));
+            return gate.thenCompose(open -> ledger.propose(items)).thenCompose(given -> {
+                decided.incrementAndGet();
+                return answers.thenApply(open -> given);
+            });
         }
 
         CompletableFuture<Outcome> write(Command command) {
@@ -127,6 +134,12 @@ final class TestWriters implements AutoCloseable {
         CompletableFuture<Void> hold() {
             gate = new CompletableFuture<>();
             return gate;
+        }
+
+        /** Holds up the leader's answers from now on, until the result is completed. */
+        CompletableFuture<Void> holdAnswers() {
+            answers = new CompletableFuture<>();
+            return answers;
         }
 
         /** Brings the replica up to date without a write. */

@@ -281,7 +281,7 @@ public final class Membership {
     private void take(Member from, MembershipMessage message, ClockReading at) {
         if (message instanceof Probe probe) {
             hear(from, probe.probePayload(), probe.updates(), at);
-            piggybackBatch.ack(from, probe.number(), at);
+            piggybackBatch.ack(from, probe.number());
             antiEntropy.onProbe(from, probe.digest(), at);
         } else if (message instanceof Ack ack) {
             hear(from, ack.probePayload(), ack.updates(), at);

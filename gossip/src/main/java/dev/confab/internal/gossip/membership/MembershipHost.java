@@ -22,7 +22,7 @@ public interface MembershipHost {
      * How old this node's view is at most, in milliseconds, rounded up; absent where nobody confirmed it. Travels in every
      * answer.
      */
-    OptionalLong viewAgeMillis(long nowNanos);
+    OptionalLong viewAgeMillis();
 
     /**
      * A peer answered what this node asked: its view was at that head, and at most so old, when it answered, after {@code

@@ -52,8 +52,8 @@ final class PiggybackBatch {
         return new Probe(number, probePayload(), digest, newsFor(to.id()));
     }
 
-    void ack(Member to, long number, ClockReading at) {
-        send(to.address(), new Ack(number, probePayload(), host.viewAgeMillis(at.nowNanos()), newsFor(to.id())));
+    void ack(Member to, long number) {
+        send(to.address(), new Ack(number, probePayload(), host.viewAgeMillis(), newsFor(to.id())));
     }
 
     void probeRequest(PeerId to, long number, PeerId target) {

@@ -106,7 +106,7 @@ final class MembershipHarness extends QuietHost {
     }
 
     @Override
-    public OptionalLong viewAgeMillis(long nowNanos) {
+    public OptionalLong viewAgeMillis() {
         return viewAge;
     }
 

@@ -18,7 +18,7 @@ public abstract class QuietHost implements MembershipHost {
     }
 
     @Override
-    public OptionalLong viewAgeMillis(long nowNanos) {
+    public OptionalLong viewAgeMillis() {
         return OptionalLong.empty();
     }
 

@@ -54,6 +54,63 @@ final class FreshFleetTest {
         assertThat(known).as("ages that were known").isGreaterThan(10_000);
     }
 
+    /** The same promise while machines sleep, the leader's too, and wall clocks step. Messages wait for a sleeping node. */
+    @SeededTest(6)
+    void shouldHaveAllThatWasCommittedLongerAgoThoughMachinesSleep(long seed) {
+        Random random = new Random(seed);
+        WholeFleet fleet = new WholeFleet(3 + random.nextInt(6), ROUGH, seed, true);
+        List<Written> history = new ArrayList<>();
+        for (long step = 0; step < 120 * Network.SECOND / STEP; step++) {
+            fleet.run(STEP);
+            if (random.nextInt(10) == 0 && !fleet.network().isPaused(0)) {
+                fleet.commit(50);
+                history.add(new Written(fleet.revision(0), fleet.network().now()));
+            }
+            fleet.confirm();
+            for (int node = 0; node < fleet.size(); node++) {
+                if (!fleet.network().isPaused(node)) {
+                    check(seed, fleet, node, fleet.ageNanos(node), history);
+                    disturb(fleet, node, random);
+                }
+            }
+        }
+
+        fleet.runUntil(() -> confirmsAll(fleet), 120);
+    }
+
+    private static void disturb(WholeFleet fleet, int node, Random random) {
+        int dice = random.nextInt(1_500);
+        if (dice == 0) {
+            fleet.sleep(node, random.nextLong(Network.SECOND, 30 * Network.SECOND));
+        } else if (dice == 1) {
+            fleet.stepWallClock(node, random.nextLong(-60 * Network.SECOND, 60 * Network.SECOND));
+            var unused = fleet.ageNanos(node); // a step back and a sleep between two readings could cancel out
+        }
+    }
+
+    @Test
+    void shouldSuspectNobodyAndBeYoungSoonAfterStepsOfYears() {
+        WholeFleet fleet = new WholeFleet(8, Conditions.latency(Duration.ofMillis(1), Duration.ofMillis(50)), 1);
+        fleet.commit(50);
+        fleet.run(15 * Network.SECOND);
+        fleet.runUntil(() -> confirmsAll(fleet), 20);
+
+        for (int step = 0; step < 40; step++) { // nothing is confirmed meanwhile, so the steps add up
+            fleet.stepWallClock(0, Duration.ofDays(400).toNanos());
+            fleet.stepWallClock(5, Duration.ofDays(-400).toNanos());
+            fleet.run(2 * Network.SECOND);
+        }
+
+        assertThat(fleet.wrongVerdicts()).isZero();
+        fleet.runUntil(() -> confirmsAll(fleet), 10);
+    }
+
+    private static boolean confirmsAll(WholeFleet fleet) {
+        fleet.confirm();
+        return IntStream.range(0, fleet.size())
+                .allMatch(node -> fleet.ageNanos(node).orElse(Long.MAX_VALUE) < 10 * Network.SECOND);
+    }
+
     private static void check(long seed, WholeFleet fleet, int node, OptionalLong age, List<Written> history) {
         if (age.isPresent()) {
             long asOf = fleet.network().now() - age.getAsLong();

@@ -4,7 +4,9 @@ import dev.confab.gossip.membership.MemberState;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.gossip.AgeClock;
 import dev.confab.internal.gossip.Gossip;
+import dev.confab.internal.gossip.ViewAge;
 import dev.confab.internal.gossip.broadcast.BroadcastCodec;
 import dev.confab.internal.gossip.broadcast.BroadcastMessage;
 import dev.confab.internal.gossip.broadcast.Entry;
@@ -198,7 +200,7 @@ public final class WholeFleet implements Population {
                 node.log,
                 node.transport,
                 node,
-                () -> node.clock(network.now()),
+                new AgeClock(() -> node.clock(network.now()), () -> node.wallMillis(network.now())),
                 new Random(random.nextLong()),
                 node);
     }
@@ -214,6 +216,16 @@ public final class WholeFleet implements Population {
     public void pause(int node, long nanos) {
         network.pause(node, network.now() + nanos);
         nodes.get(node).runsSince = network.now() + nanos;
+    }
+
+    /** As {@link #pause}, and its monotonic clock stands still too. */
+    void sleep(int node, long nanos) {
+        pause(node, nanos);
+        nodes.get(node).sleep(network.now(), nanos);
+    }
+
+    void stepWallClock(int node, long nanos) {
+        nodes.get(node).wallStepNanos += nanos;
     }
 
     @Override
@@ -308,9 +320,10 @@ public final class WholeFleet implements Population {
     /** How old that node's view is at most, by its own clock; absent where it does not know, or does not run. */
     OptionalLong ageNanos(int number) {
         WholeNode node = nodes.get(number);
+        ViewAge age = node.gossip.viewAge();
         return node.isDown
                 ? OptionalLong.empty()
-                : node.gossip.viewAge().nanos(node.log.head().epoch(), node.clock(network.now()));
+                : age.nanos(node.log.head().epoch(), age.clock().nanos());
     }
 
     /** How far that node has come. */

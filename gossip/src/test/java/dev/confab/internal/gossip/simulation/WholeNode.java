@@ -31,6 +31,10 @@ final class WholeNode implements GossipListener, NodeLoop {
     long runsSince;
     long clockOffset;
     long clockPpm;
+    long wallStepNanos;
+    private long sleptNanos;
+    private long sleepBegin;
+    private long sleepNanos;
     Stepper stepper;
     long steps;
 
@@ -86,6 +90,21 @@ final class WholeNode implements GossipListener, NodeLoop {
 
     /** What its clock shows. */
     long clock(long now) {
+        return uninterrupted(now) - sleptNanos - Math.max(0, Math.min(now - sleepBegin, sleepNanos));
+    }
+
+    long wallMillis(long now) {
+        return Math.floorDiv(uninterrupted(now) + wallStepNanos, Network.MILLI);
+    }
+
+    /** Stops the monotonic clock for that time. The last sleep must be over. */
+    void sleep(long now, long nanos) {
+        sleptNanos += sleepNanos;
+        sleepBegin = now;
+        sleepNanos = nanos;
+    }
+
+    private long uninterrupted(long now) {
         return clockOffset + now + Math.floorDiv(now, 1_000_000L) * clockPpm;
     }
 
