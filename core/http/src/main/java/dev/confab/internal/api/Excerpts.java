@@ -62,9 +62,10 @@ final class Excerpts implements Poll {
         Optional<Duration> age = call.node().health().viewAge();
         call.refresh(); // the age holds for what is read after it
         layers.forEach(call::requireReadable); // also empty ones, or their first key would cut running clients off
-        requireServing();
+        boolean isLive = call.node().health().isLive(age); // once, or a clock step could withdraw the candidates
+        requireServing(isLive);
         long known = call.isOfThisEpoch(after) ? after.revision() : 0;
-        Optional<RolloutExcerpt> offer = offer();
+        Optional<RolloutExcerpt> offer = isLive ? offer() : Optional.empty(); // its rollouts may have been aborted
         String tag = offer.map(RolloutExcerpt::tag).orElse(RolloutExcerpt.NO_TAG);
         boolean hasOtherRollouts = call.state().revision() >= known
                 && rollouts.filter(request -> !request.tag().equals(tag)).isPresent();
@@ -84,19 +85,16 @@ final class Excerpts implements Poll {
                 .orElse(answer);
     }
 
-    /** A stale node offers nothing: its rollouts may have been aborted. */
     private Optional<RolloutExcerpt> offer() {
-        return rollouts.filter(request -> call.node().health().isLive())
-                .flatMap(request -> call.node()
-                        .rollouts()
-                        .offers()
-                        .offer(call.state(), layers, call.caller().principals().get(0), request));
+        return rollouts.flatMap(request -> call.node()
+                .rollouts()
+                .offers()
+                .offer(call.state(), layers, call.caller().principals().get(0), request));
     }
 
     /** Old values are better than none for a client without any. */
-    private void requireServing() {
-        if (!call.node().isReady()
-                || (after.revision() > 0 && !call.node().health().isLive())) {
+    private void requireServing(boolean isLive) {
+        if (!call.node().isReady() || (after.revision() > 0 && !isLive)) {
             throw new Problem(
                     Problem.Type.UNAVAILABLE,
                     "no leader confirms the values of this node; run confab status to see what its cluster lacks");
