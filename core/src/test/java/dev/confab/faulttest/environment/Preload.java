@@ -35,7 +35,7 @@ public final class Preload {
     }
 
     /** Builds the libraries in {@code home}. */
-    static Preload build(Path home) {
+    public static Preload build(Path home) {
         Preload preload = new Preload(home.toAbsolutePath());
         try {
             Files.createDirectories(home);
