@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
+import dev.confab.Freshness;
 import dev.confab.faulttest.environment.Preload;
 import dev.confab.faulttest.history.NodeRun;
 import dev.confab.faulttest.process.NodeProcess;
@@ -92,7 +93,7 @@ final class SleepTest {
                         .build());
                 Confab client =
                         Confab.start(SleepProgram.client(home, apis.get(woken)).build())) {
-            await().atMost(PATIENCE).until(() -> peer.freshness().age().isPresent());
+            await().atMost(PATIENCE).until(peer::freshness, Freshness.Delayed.class::isInstance);
             await().atMost(PATIENCE).until(() -> SleepProgram.answer(client, "get"), "stable"::equals);
 
             assertThat(List.of(peer, client))

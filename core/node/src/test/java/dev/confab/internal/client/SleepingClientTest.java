@@ -21,6 +21,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.StateCodec;
 import dev.confab.testing.CommitHistory;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -47,7 +48,7 @@ final class SleepingClientTest {
     private final FakeMachine machine = new FakeMachine();
     private final NodeThreads threads = new NodeThreads(NAME);
     private final BlockingQueue<HttpExchange> requests = new LinkedBlockingQueue<>();
-    private final HttpServer node = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final Poller poller;
 
     SleepingClientTest() throws IOException {
