@@ -34,6 +34,7 @@ public final class ReadPath implements Steppable {
     private final WatchHub watches;
     private final CompletableFuture<Void> firstShown;
     private final BeanContainers beans = new BeanContainers();
+    private final BeanProgress beanProgress;
 
     public ReadPath(String node, LocalState local, NodeThreads threads) {
         this.threads = threads;
@@ -59,6 +60,7 @@ public final class ReadPath implements Steppable {
                 System::nanoTime,
                 WatchHub.SUBSCRIPTIONS_MAX);
         views.observe(watches);
+        this.beanProgress = new BeanProgress(beans, () -> stable.position().head(), watches::hasTold);
         this.firstShown =
                 stable.ownConfiguration().thenCompose(done -> settings.barrier().whenShown());
     }
@@ -171,7 +173,7 @@ public final class ReadPath implements Steppable {
 
     /** Whether settings show all up to that revision, all listeners have returned, and beans have taken it. On the loop. */
     public boolean hasTold(long revision) {
-        return settings.hasTold(revision) && watches.hasTold(revision) && !beans.isUpdating();
+        return settings.hasTold(revision) && watches.hasTold(revision) && beanProgress.hasTaken(revision);
     }
 
     /** On the loop. */
