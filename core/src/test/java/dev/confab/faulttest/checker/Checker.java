@@ -12,6 +12,7 @@ public interface Checker {
             new ConditionChecker(),
             new SyncReadChecker(),
             new LocalReadChecker(),
+            new SettingReadChecker(),
             new FreshnessChecker(),
             new WatchOrderChecker(),
             new WatchContentChecker(),

@@ -11,6 +11,7 @@ import dev.confab.faulttest.history.Notification;
 import dev.confab.faulttest.history.PreviousRounds;
 import dev.confab.faulttest.history.Read;
 import dev.confab.faulttest.history.ReplicaDigest;
+import dev.confab.faulttest.history.SettingRead;
 import dev.confab.faulttest.history.SubscriptionRecord;
 import dev.confab.faulttest.history.Write;
 import dev.confab.faulttest.history.WriteResult;
@@ -45,6 +46,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Makes histories that are right: the real state machine decides, three nodes lag behind it, clients overlap, answers get
@@ -72,6 +74,7 @@ final class HistoryGenerator {
     private final List<Write> late = new ArrayList<>();
     private final List<Write> writes = new ArrayList<>();
     private final List<Read> reads = new ArrayList<>();
+    private final List<SettingRead> settingReads = new ArrayList<>();
     private final List<SubscriptionRecord> subscriptions = new ArrayList<>();
     private final List<Notification> heard = new ArrayList<>();
     private final List<LeaderClaim> claims = new ArrayList<>();
@@ -159,6 +162,7 @@ final class HistoryGenerator {
                         .collect(Collectors.toSet()),
                 all,
                 reads,
+                settingReads,
                 ended(last),
                 heard,
                 claims,
@@ -186,7 +190,7 @@ final class HistoryGenerator {
         pending.clear();
         nodes.forEach(node -> advance(node, states.size() - 1));
         PreviousRounds left = PreviousRounds.of(history(PreviousRounds.FOUNDED, List.of()));
-        List.of(writes, reads, subscriptions, heard).forEach(List::clear);
+        List.of(writes, reads, settingReads, subscriptions, heard).forEach(List::clear);
         nodes.forEach(node -> node.subscribers.clear());
         return left;
     }
@@ -324,7 +328,7 @@ final class HistoryGenerator {
         String namespace = subscriber.subscribed.namespace();
         List<KeyChange> told = new ArrayList<>();
         for (int i = 0; i < Workload.KEYS; i++) {
-            String key = "key-" + i;
+            String key = Workload.key(i);
             long version = states.get(to).namespace(namespace).versionOf(key);
             if (version
                     != states.get((int) subscriber.told).namespace(namespace).versionOf(key)) {
@@ -383,6 +387,18 @@ final class HistoryGenerator {
                 key,
                 states.get(node.view).namespace(namespace).lookup(key),
                 age(node, invoked)));
+        long told = synced == Read.LOCAL ? SettingRead.NOT_TOLD : synced;
+        Map<String, String> record = values(node, namespace, 0, Workload.KEYS - 1);
+        Map<String, String> flag = values(node, namespace, Workload.KEYS - 1, Workload.KEYS);
+        settingReads.add(new SettingRead(node.life, SettingRead.Way.RECORD, namespace, told, node.view, record));
+        settingReads.add(new SettingRead(node.life, SettingRead.Way.FLAG, namespace, told, node.view, flag));
+    }
+
+    private Map<String, String> values(Node node, String namespace, int fromIndex, int toIndex) {
+        return IntStream.range(fromIndex, toIndex)
+                .mapToObj(Workload::key)
+                .collect(Collectors.toMap(
+                        key -> key, key -> value(node.view, namespace, key).orElse(SettingRead.ABSENT)));
     }
 
     /** What an honest node could say: no younger than what it misses allows. */

@@ -1,5 +1,6 @@
 package dev.confab.faulttest.checker;
 
+import dev.confab.faulttest.client.Workload;
 import dev.confab.faulttest.history.GroupView;
 import dev.confab.faulttest.history.History;
 import dev.confab.faulttest.history.LeaderClaim;
@@ -57,6 +58,10 @@ final class Mutations {
             mutation("a read misses a key that exists", LocalReadChecker.class, Mutations::missKey),
             mutation("a read goes backwards", LocalReadChecker.class, Mutations::readBackwards),
             mutation("a node does not read its own write", LocalReadChecker.class, Mutations::forgetOwnWrite),
+            mutation("a record lags behind a sync", SettingReadChecker.class, SettingMutations::lagInRecord),
+            mutation("a flag lags behind a sync", SettingReadChecker.class, SettingMutations::lagInFlag),
+            mutation("a setting goes backwards", SettingReadChecker.class, SettingMutations::goBack),
+            mutation("a record has half of a transaction", SettingReadChecker.class, SettingMutations::tear),
             mutation("a node takes its view for younger than it is", FreshnessChecker.class, Mutations::lieAboutTheAge),
             mutation("an event is told twice", WatchOrderChecker.class, Mutations::hearTwice),
             mutation("an event is missing", WatchOrderChecker.class, Mutations::hearNot),
@@ -110,6 +115,7 @@ final class Mutations {
                         good.compactions(),
                         good.writes(),
                         good.reads(),
+                        good.settingReads(),
                         good.subscriptions(),
                         good.heard(),
                         good.claims(),
@@ -125,7 +131,7 @@ final class Mutations {
     }
 
     private static Optional<History> refuseCommitted(History good, Random random) {
-        return tellCommitted(good, random, new WriteResult.Conflict(good.last(), "faulttest/a", "key-1", 7));
+        return tellCommitted(good, random, new WriteResult.Conflict(good.last(), "faulttest/a", Workload.key(1), 7));
     }
 
     private static Optional<History> failCommitted(History good, Random random) {
@@ -623,7 +629,7 @@ final class Mutations {
                 .toList();
     }
 
-    private static <T> Optional<T> pick(List<T> all, Random random, Predicate<T> wanted) {
+    static <T> Optional<T> pick(List<T> all, Random random, Predicate<T> wanted) {
         List<T> found = all.stream().filter(wanted).toList();
         return found.isEmpty() ? Optional.empty() : Optional.of(found.get(random.nextInt(found.size())));
     }

@@ -6,9 +6,12 @@ import dev.confab.Status;
 import dev.confab.faulttest.history.HistoryCodec;
 import dev.confab.faulttest.history.HistoryOutput;
 import dev.confab.faulttest.history.Read;
+import dev.confab.faulttest.history.SettingRead;
 import dev.confab.model.Condition;
 import dev.confab.model.VersionedValue;
+import dev.confab.watch.WatchEvent;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Executors;
@@ -34,6 +37,7 @@ public final class ClientLoad {
     private final Workload workload;
     private final AtomicLong ids;
     private final AtomicInteger outstanding = new AtomicInteger();
+    private final Map<String, SettingClient> settings = new HashMap<>();
     private final WatchClient watches;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread made = new Thread(task, "load");
@@ -59,7 +63,9 @@ public final class ClientLoad {
         this.random = new Random(seed);
         this.workload = new Workload(prefix, seed);
         this.ids = new AtomicLong(firstId);
-        this.watches = new WatchClient(confab, output, ids::incrementAndGet);
+        Workload.namespaces(prefix)
+                .forEach(namespace -> settings.put(namespace, new SettingClient(confab, output, namespace)));
+        this.watches = new WatchClient(confab, output, ids::incrementAndGet, this::readSettings);
     }
 
     public void start(int perSecond, Map<String, Long> told) {
@@ -93,6 +99,11 @@ public final class ClientLoad {
     /** Ends the listeners too. */
     public void close() {
         watches.close();
+        settings.values().forEach(SettingClient::close);
+    }
+
+    private void readSettings(WatchEvent event) {
+        settings.get(event.namespace()).read(event.revision());
     }
 
     private Runnable guarded(Runnable task) {
@@ -138,7 +149,8 @@ public final class ClientLoad {
 
     private void read(long synced, long invoked) {
         String namespace = Workload.namespaces(prefix).get((int) (invoked & 1));
-        String key = "key-" + (invoked >>> 1) % Workload.KEYS;
+        String key = Workload.key((int) ((invoked >>> 1) % Workload.KEYS));
+        settings.get(namespace).read(synced == Read.LOCAL ? SettingRead.NOT_TOLD : synced);
         long age = age(confab.freshness());
         long from = confab.head().revision();
         VersionedValue seen = confab.map(namespace).versioned(key).orElse(null);

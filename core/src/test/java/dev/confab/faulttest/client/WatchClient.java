@@ -5,6 +5,7 @@ import dev.confab.faulttest.history.HistoryCodec;
 import dev.confab.faulttest.history.HistoryOutput;
 import dev.confab.faulttest.history.NodeRun;
 import dev.confab.faulttest.history.SubscriptionRecord;
+import dev.confab.watch.Listener;
 import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
 import dev.confab.watch.WatchEvent;
@@ -27,6 +28,7 @@ final class WatchClient {
     private final Confab confab;
     private final HistoryOutput output;
     private final LongSupplier ids;
+    private final Listener readSettings;
     private final Map<String, Subscriber> subscribers = new HashMap<>();
     private final List<Subscription> others = new ArrayList<>();
     private final ExecutorService slow = Executors.newSingleThreadExecutor(task -> {
@@ -39,10 +41,12 @@ final class WatchClient {
 
     private record Subscriber(long id, Subscription subscription, AtomicLong told) {}
 
-    WatchClient(Confab confab, HistoryOutput output, LongSupplier ids) {
+    /** @param readSettings called inside the listeners that close and resume */
+    WatchClient(Confab confab, HistoryOutput output, LongSupplier ids, Listener readSettings) {
         this.confab = confab;
         this.output = output;
         this.ids = ids;
+        this.readSettings = readSettings;
     }
 
     /** Begins; {@code told} says how far earlier lives of this node had heard, 0 for not at all. */
@@ -78,7 +82,8 @@ final class WatchClient {
         long id = ids.getAsLong();
         AtomicLong told = new AtomicLong();
         long floor = revision();
-        Subscription subscription = confab.map(namespace).listen(Watch.namespace(), event -> hear(id, told, event));
+        Subscription subscription =
+                confab.map(namespace).listen(Watch.namespace(), event -> hearAndRead(id, told, event));
         told.accumulateAndGet(floor, Math::max);
         say(id, namespace, SubscriptionRecord.Start.NOW, floor, revision());
         return new Subscriber(id, subscription, told);
@@ -89,7 +94,7 @@ final class WatchClient {
         AtomicLong told = new AtomicLong(from);
         say(id, namespace, SubscriptionRecord.Start.AFTER, from, from);
         Subscription subscription =
-                confab.map(namespace).listen(Watch.namespace().after(from), event -> hear(id, told, event));
+                confab.map(namespace).listen(Watch.namespace().after(from), event -> hearAndRead(id, told, event));
         return new Subscriber(id, subscription, told);
     }
 
@@ -110,6 +115,11 @@ final class WatchClient {
             LockSupport.parkNanos(SLOW_NANOS);
         }));
         say(id, namespace, SubscriptionRecord.Start.NOW, floor, revision());
+    }
+
+    private void hearAndRead(long id, AtomicLong told, WatchEvent event) {
+        readSettings.onChange(event);
+        hear(id, told, event);
     }
 
     private synchronized void hear(long id, AtomicLong told, WatchEvent event) {

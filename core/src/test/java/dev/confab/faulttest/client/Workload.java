@@ -15,6 +15,14 @@ public final class Workload {
 
     public static final int KEYS = 6;
 
+    /** The prefix of all keys but the last, so that they can be bound to a record. */
+    static final String RECORD = "key";
+
+    /** The last key is this flag. A value alone is a rule that matches everybody. */
+    static final String FLAG = "hot";
+
+    static final String FLAG_KEY = "flags." + FLAG;
+
     /**
      * Where marks are put: one namespace for each life of a node. In one for all, a namespace that forgets its oldest tombstones would
      * let a new mark begin at a version above 1, and that says that a write was applied twice.
@@ -51,7 +59,12 @@ public final class Workload {
     }
 
     public String key() {
-        return "key-" + random.nextInt(KEYS);
+        return key(random.nextInt(KEYS));
+    }
+
+    /** The key with that index, from 0 to below {@link #KEYS}. */
+    public static String key(int index) {
+        return index == KEYS - 1 ? FLAG_KEY : RECORD + "." + (char) ('a' + index);
     }
 
     /** Of 100: 45 puts, 25 compare-and-set, 12 removals, 18 transactions over both namespaces, half of them conditional. */
@@ -79,8 +92,8 @@ public final class Workload {
         List<Operation> operations = new ArrayList<>();
         for (String namespace : namespaces(prefix)) {
             int first = random.nextInt(KEYS);
-            operations.add(new Operation.Put(namespace, "key-" + first, "v" + id));
-            String second = "key-" + (first + 1) % KEYS;
+            operations.add(new Operation.Put(namespace, key(first), "v" + id));
+            String second = key((first + 1) % KEYS);
             operations.add(
                     random.nextInt(3) == 0
                             ? new Operation.Remove(namespace, second)

@@ -23,6 +23,7 @@ public record History(
         Set<Long> compactions,
         List<Write> writes,
         List<Read> reads,
+        List<SettingRead> settingReads,
         List<SubscriptionRecord> subscriptions,
         List<Notification> heard,
         List<LeaderClaim> claims,
@@ -34,6 +35,7 @@ public record History(
         compactions = Set.copyOf(compactions);
         writes = List.copyOf(writes);
         reads = List.copyOf(reads);
+        settingReads = List.copyOf(settingReads);
         subscriptions = List.copyOf(subscriptions);
         heard = List.copyOf(heard);
         claims = List.copyOf(claims);
@@ -55,6 +57,8 @@ public record History(
                         .filter(write -> decidedAt(write) <= last)
                         .toList())
                 .withReads(reads.stream().filter(read -> read.to() <= last).toList())
+                .withSettingReads(
+                        settingReads.stream().filter(read -> read.to() <= last).toList())
                 .withHeard(
                         heard.stream().filter(event -> event.revision() <= last).toList());
     }
@@ -67,46 +71,150 @@ public record History(
 
     public History withLog(List<LogEntry> newLog) {
         return new History(
-                before, last, newLog, compactions, writes, reads, subscriptions, heard, claims, copies, group);
+                before,
+                last,
+                newLog,
+                compactions,
+                writes,
+                reads,
+                settingReads,
+                subscriptions,
+                heard,
+                claims,
+                copies,
+                group);
     }
 
     public History withCompactions(Set<Long> newCompactions) {
         return new History(
-                before, last, log, newCompactions, writes, reads, subscriptions, heard, claims, copies, group);
+                before,
+                last,
+                log,
+                newCompactions,
+                writes,
+                reads,
+                settingReads,
+                subscriptions,
+                heard,
+                claims,
+                copies,
+                group);
     }
 
     public History withWrites(List<Write> newWrites) {
         return new History(
-                before, last, log, compactions, newWrites, reads, subscriptions, heard, claims, copies, group);
+                before,
+                last,
+                log,
+                compactions,
+                newWrites,
+                reads,
+                settingReads,
+                subscriptions,
+                heard,
+                claims,
+                copies,
+                group);
     }
 
     public History withReads(List<Read> newReads) {
         return new History(
-                before, last, log, compactions, writes, newReads, subscriptions, heard, claims, copies, group);
+                before,
+                last,
+                log,
+                compactions,
+                writes,
+                newReads,
+                settingReads,
+                subscriptions,
+                heard,
+                claims,
+                copies,
+                group);
+    }
+
+    public History withSettingReads(List<SettingRead> newReads) {
+        return new History(
+                before, last, log, compactions, writes, reads, newReads, subscriptions, heard, claims, copies, group);
     }
 
     public History withSubscriptions(List<SubscriptionRecord> newSubscriptions) {
         return new History(
-                before, last, log, compactions, writes, reads, newSubscriptions, heard, claims, copies, group);
+                before,
+                last,
+                log,
+                compactions,
+                writes,
+                reads,
+                settingReads,
+                newSubscriptions,
+                heard,
+                claims,
+                copies,
+                group);
     }
 
     public History withHeard(List<Notification> newHeard) {
         return new History(
-                before, last, log, compactions, writes, reads, subscriptions, newHeard, claims, copies, group);
+                before,
+                last,
+                log,
+                compactions,
+                writes,
+                reads,
+                settingReads,
+                subscriptions,
+                newHeard,
+                claims,
+                copies,
+                group);
     }
 
     public History withClaims(List<LeaderClaim> newClaims) {
         return new History(
-                before, last, log, compactions, writes, reads, subscriptions, heard, newClaims, copies, group);
+                before,
+                last,
+                log,
+                compactions,
+                writes,
+                reads,
+                settingReads,
+                subscriptions,
+                heard,
+                newClaims,
+                copies,
+                group);
     }
 
     public History withCopies(List<ReplicaDigest> newCopies) {
         return new History(
-                before, last, log, compactions, writes, reads, subscriptions, heard, claims, newCopies, group);
+                before,
+                last,
+                log,
+                compactions,
+                writes,
+                reads,
+                settingReads,
+                subscriptions,
+                heard,
+                claims,
+                newCopies,
+                group);
     }
 
     public History withGroup(GroupView newGroup) {
         return new History(
-                before, last, log, compactions, writes, reads, subscriptions, heard, claims, copies, newGroup);
+                before,
+                last,
+                log,
+                compactions,
+                writes,
+                reads,
+                settingReads,
+                subscriptions,
+                heard,
+                claims,
+                copies,
+                newGroup);
     }
 }

@@ -8,6 +8,7 @@ import dev.confab.watch.KeyChange;
 import dev.confab.watch.WatchEvent;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -22,6 +23,7 @@ public final class HistoryCodec {
     static final String INVOKED = "I";
     static final String RETURNED = "R";
     static final String READ = "G";
+    static final String SETTING_READ = "T";
     static final String SUBSCRIBED = "S";
     public static final String CLOSED = "Z";
     static final String HEARD = "E";
@@ -120,6 +122,22 @@ public final class HistoryCodec {
                 fields[7],
                 seen,
                 Long.parseLong(fields[9]));
+    }
+
+    public static String settingRead(
+            SettingRead.Way way, String namespace, long told, long to, Map<String, String> values) {
+        String texts = joined(List.copyOf(values.entrySet()), each -> each.getKey() + "|" + each.getValue());
+        return line(SETTING_READ, way, namespace, told, to, texts);
+    }
+
+    static SettingRead settingRead(NodeRun life, String[] fields) {
+        return new SettingRead(
+                life,
+                SettingRead.Way.valueOf(fields[1]),
+                fields[2],
+                Long.parseLong(fields[3]),
+                Long.parseLong(fields[4]),
+                split(fields[5], part -> part).stream().collect(Collectors.toMap(part -> part[0], part -> part[1])));
     }
 
     public static String subscribed(SubscriptionRecord each) {

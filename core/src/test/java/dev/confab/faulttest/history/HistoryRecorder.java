@@ -12,6 +12,7 @@ public final class HistoryRecorder {
 
     private final Map<Long, Write> writes = new LinkedHashMap<>();
     private final List<Read> reads = new ArrayList<>();
+    private final List<SettingRead> settingReads = new ArrayList<>();
     private final Map<Long, SubscriptionRecord> subscriptions = new LinkedHashMap<>();
     private final Set<Long> closed = new HashSet<>();
     private final List<Notification> heard = new ArrayList<>();
@@ -33,6 +34,7 @@ public final class HistoryRecorder {
                         Long.parseLong(fields[1]),
                         (id, write) -> write.told(HistoryCodec.result(fields), Long.parseLong(fields[2])));
             case HistoryCodec.READ -> reads.add(HistoryCodec.read(life, fields));
+            case HistoryCodec.SETTING_READ -> settingReads.add(HistoryCodec.settingRead(life, fields));
             case HistoryCodec.SUBSCRIBED -> {
                 SubscriptionRecord subscription = HistoryCodec.subscribed(life, fields);
                 subscriptions.put(subscription.id(), subscription);
@@ -109,6 +111,6 @@ public final class HistoryRecorder {
                 .toList();
         List<Write> all = new ArrayList<>(before.open());
         all.addAll(writes.values());
-        return new History(before, last, log, Set.of(), all, reads, ended, heard, claims, copies, group);
+        return new History(before, last, log, Set.of(), all, reads, settingReads, ended, heard, claims, copies, group);
     }
 }
