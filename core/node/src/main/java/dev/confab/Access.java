@@ -21,6 +21,7 @@ import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.write.Requester;
 import dev.confab.model.Outcome;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -155,9 +156,12 @@ public final class Access {
      * voters answer and have the same {@code Tls.voters} and {@code tokens}.
      */
     public CompletableFuture<Outcome> enforce() {
-        return context.answer(by -> permissions
-                .requireSameVoterOptions(context.deadline())
-                .thenCompose(equal -> write(by, Rules.GRANTS, Grants.setMode(AccessMode.ENFORCING))));
+        Command enforce = Grants.setMode(AccessMode.ENFORCING);
+        return context.commitInTurn(
+                enforce,
+                turn -> permissions
+                        .requireSameVoterOptions(context.deadline())
+                        .thenCompose(equal -> turn.write(enforce)));
     }
 
     /** Allows everything, as in a new cluster; the grants are kept. Needs {@link Right#ADMIN} on everything. */
@@ -195,7 +199,16 @@ public final class Access {
     }
 
     private CompletableFuture<Outcome> write(Requester by, int rules, Command command) {
-        return permissions.requireRules(rules, context.deadline(), () -> node.write(by, command, context.deadline()));
+        Duration deadline = context.deadline();
+        if (node.replica().state().settings().version() >= rules) {
+            return node.write(by, command, deadline);
+        }
+        return node.writeInTurn(
+                by,
+                command,
+                deadline,
+                context.encryption(),
+                turn -> permissions.requireRules(rules, deadline, () -> turn.write(command)));
     }
 
     @Override

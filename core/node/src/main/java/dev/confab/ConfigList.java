@@ -85,17 +85,18 @@ public final class ConfigList {
     /**
      * Removes the item of that index, and moves the later ones up.
      *
-     * @return a future of {@code Committed}, or of {@code Conflict} if somebody else changes the list first
+     * @return a future of {@code Committed}, or of {@code Conflict} if the list is no longer the one that this node has now, as after an
+     *     earlier write that was not joined
      * @throws IllegalArgumentException if the list has no such item
      * @throws dev.confab.sealing.SealedException if sealed items must move, and this node cannot decrypt them
      */
     public CompletableFuture<Outcome> removeItem(int index) {
-        return new Renumbering(context, list, OptionalInt.of(index)).commit();
+        return Renumbering.commit(context, list, OptionalInt.of(index));
     }
 
-    /** Moves the items up until the list has no gap; the outcome is {@code Unchanged} if it has none. Otherwise as {@link #removeItem}. */
+    /** Moves the items up until the list has no gap; the outcome is {@code Unchanged} if it has none. Throws as {@link #removeItem}. */
     public CompletableFuture<Outcome> renumber() {
-        return new Renumbering(context, list, OptionalInt.empty()).commit();
+        return Renumbering.commit(context, list, OptionalInt.empty());
     }
 
     /** The names of the namespace and the list, without its values. */

@@ -251,7 +251,7 @@ public final class ConfigMap extends ConfigView {
      * @return a future of {@code Committed}, {@code Unchanged} or {@code Conflict}
      */
     public CompletableFuture<Outcome> importIfRevision(Map<String, String> values, ImportMode mode, long revision) {
-        return context.commit(new NamespaceImport(context.node(), name, mode, values).commandIf(revision));
+        return new NamespaceImport(context.node(), name, mode, values).commitIf(revision, context);
     }
 
     /** What an import of that file would change if it were committed now. Writes nothing. */
@@ -322,12 +322,13 @@ public final class ConfigMap extends ConfigView {
     }
 
     /**
-     * Marks this node's present revision of the namespace by a name; see {@link #label(String, long)}.
+     * Marks the present revision of the namespace by a name: it has this node's earlier writes, joined or not, and all that was committed
+     * before the call. To mark exactly what you have read, use {@link #label(String, long)}, which also says what is thrown.
      *
      * @return a future of {@code Committed}, or of {@code Conflict} where there is a label of that name already
      */
     public CompletableFuture<Outcome> label(String label) {
-        return label(label, instance.reads().position().revision());
+        return ownLabels().addPresent(label, context);
     }
 
     /**

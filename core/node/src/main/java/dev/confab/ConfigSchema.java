@@ -3,17 +3,21 @@ package dev.confab;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.Condition;
+import dev.confab.model.Outcome;
 import dev.confab.schema.JsonSchemaRule;
 import dev.confab.schema.Rule;
 import dev.confab.schema.Violation;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -119,20 +123,26 @@ public final class ConfigSchema {
 
     /** What {@link #set} would do, by what this node has now. Asks nobody and writes nothing. */
     public DryRun dryRun(Rule... rules) {
-        return context.dryRun(command(puts(rules)));
+        return context.dryRun(command(conditions, puts(rules)));
     }
 
     /**
-     * Makes these rules the whole schema, as one commit: writes those that differ from {@link #rules} and removes the others. Use {@link
-     * #ifRevision} if somebody else may change the schema at the same time.
+     * Makes these rules the whole schema, as one commit: writes those that differ from the present ones and removes the others, also
+     * those that this node has not heard of yet. Use {@link #ifRevision} to keep what somebody else has changed since you read it.
      */
     public CompletableFuture<SchemaChange> replace(Rule... rules) {
-        return change(replacement(rules));
+        List<Rule> wanted = List.of(rules);
+        return change(() -> context.writeInTurn(
+                replacing(wanted),
+                turn -> turn.repeat(
+                        "the schema of " + namespace,
+                        attempt -> turn.write(replacing(wanted)),
+                        conflict -> !conditions.contains(conflict.failed()))));
     }
 
     /** What {@link #replace} would do, by what this node has now. Asks nobody and writes nothing. */
     public DryRun dryRunReplace(Rule... rules) {
-        return context.dryRun(command(replacement(rules)));
+        return context.dryRun(command(conditions, replacement(rules(), List.of(rules))));
     }
 
     /** The namespace and how many rules it has. */
@@ -142,16 +152,26 @@ public final class ConfigSchema {
     }
 
     private CompletableFuture<SchemaChange> change(Stream<Operation> operations) {
-        Command command = command(operations);
-        return context.node()
-                .calls()
-                .answer(
-                        () -> context.write(command),
-                        outcome -> new SchemaChange(outcome, isForced ? breaches() : List.of()));
+        Command command = command(conditions, operations);
+        return change(() -> context.write(command));
     }
 
-    private Command command(Stream<Operation> operations) {
-        return new Command.Checked(new Command.Update(conditions, operations.toList(), true), List.of(), isForced);
+    private CompletableFuture<SchemaChange> change(Supplier<CompletableFuture<Outcome>> write) {
+        return context.node()
+                .calls()
+                .answer(write, outcome -> new SchemaChange(outcome, isForced ? breaches() : List.of()));
+    }
+
+    private Command command(List<Condition> all, Stream<Operation> operations) {
+        return new Command.Checked(new Command.Update(all, operations.toList(), true), List.of(), isForced);
+    }
+
+    /** It has only the differences from this node's copy, so that must be current. */
+    private Command replacing(List<Rule> wanted) {
+        State state = context.node().replica().state();
+        List<Condition> all = new ArrayList<>(conditions);
+        all.add(new Condition.Unchanged(SystemNamespaces.schema(namespace), state.revision()));
+        return command(all, replacement(state.schemaOf(namespace).rules(), wanted));
     }
 
     private Stream<Operation> puts(Rule... rules) {
@@ -163,13 +183,10 @@ public final class ConfigSchema {
         return targets.map(target -> new Operation.Remove(SystemNamespaces.schema(namespace), target));
     }
 
-    private Stream<Operation> replacement(Rule... wanted) {
-        List<Rule> present = rules();
-        Set<String> kept = Arrays.stream(wanted).map(Rule::target).collect(Collectors.toSet());
+    private Stream<Operation> replacement(List<Rule> present, List<Rule> wanted) {
+        Set<String> kept = wanted.stream().map(Rule::target).collect(Collectors.toSet());
         return Stream.concat(
-                puts(Arrays.stream(wanted)
-                        .filter(rule -> !present.contains(rule))
-                        .toArray(Rule[]::new)),
+                puts(wanted.stream().filter(rule -> !present.contains(rule)).toArray(Rule[]::new)),
                 removals(present.stream().map(Rule::target).filter(target -> !kept.contains(target))));
     }
 

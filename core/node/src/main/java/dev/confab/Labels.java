@@ -5,6 +5,7 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.write.Turn;
 import dev.confab.model.Condition;
 import dev.confab.model.Outcome;
 import dev.confab.model.VersionedValue;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** The names that were given to revisions of one namespace. Thread-safe. */
 final class Labels {
@@ -57,16 +59,34 @@ final class Labels {
     Command add(String name, long revision) {
         requireName(name);
         requireReadable(revision);
-        if (state().namespace(where).size() >= LABELS_MAX) {
-            throw new BoundExceededException("labels", LABELS_MAX, LABELS_MAX + 1L, "remove one of " + namespace);
-        }
+        requireRoom();
         return put(name, Condition.ABSENT, revision);
     }
 
-    /** A label that marks another revision than expected has moved: what this node sees of it is the answer. */
+    private void requireRoom() {
+        if (state().namespace(where).size() >= LABELS_MAX) {
+            throw new BoundExceededException("labels", LABELS_MAX, LABELS_MAX + 1L, "remove one of " + namespace);
+        }
+    }
+
+    /** Adds a label for the revision that this node has once it is up to date. */
+    CompletableFuture<Outcome> addPresent(String name, WriteContext context) {
+        requireName(name);
+        requireRoom();
+        Supplier<Command> command = () -> put(name, Condition.ABSENT, state().revision());
+        return context.commitAfterSync(command.get(), command);
+    }
+
     CompletableFuture<Outcome> move(String name, long expected, long revision, WriteContext context) {
         requireName(name);
         requireReadable(revision);
+        return context.commitInTurn(
+                put(name, Condition.ABSENT, revision),
+                turn -> turn.sync().thenCompose(done -> move(name, expected, revision, turn)));
+    }
+
+    /** Voters compare versions, not values. So this node, which is up to date now, answers for a label that marks another revision. */
+    private CompletableFuture<Outcome> move(String name, long expected, long revision, Turn turn) {
         State state = state();
         VersionedValue label = state.namespace(where).lookup(name);
         if (label == null || !label.value().equals(Long.toString(expected))) {
@@ -74,7 +94,7 @@ final class Labels {
             Condition before = new Condition.Version(where, name, Math.max(1, version - 1));
             return CompletableFuture.completedFuture(new Outcome.Conflict(state.revision(), before, version));
         }
-        return context.commit(put(name, label.version(), revision));
+        return turn.write(put(name, label.version(), revision));
     }
 
     private Command put(String name, long version, long revision) {

@@ -15,21 +15,16 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.WholeList;
 import dev.confab.internal.write.Encryption;
-import dev.confab.internal.write.Requester;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
-import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -42,9 +37,6 @@ import java.util.regex.Pattern;
  */
 record NamespaceImport(
         Node node, String namespace, ImportMode mode, SortedMap<String, String> values, List<String> order) {
-
-    /** How often a merge reads its namespace: again if somebody wrote to it meanwhile. */
-    static final int LOOKS_MAX = 100;
 
     /** After so many attempts a merge that removes nothing is written whatever happens meanwhile, or a busy namespace would never take it. */
     static final int CONDITIONAL_LOOKS_MAX = 10;
@@ -102,9 +94,12 @@ record NamespaceImport(
         boolean mayRace = mode == ImportMode.MERGE
                 && ofValues.conditions().isEmpty()
                 && state.settings().version() >= Rules.LISTS;
+        List<Condition> conditions = new ArrayList<>(ofValues.conditions());
+        if (!conditions.isEmpty() && !order.isEmpty()) {
+            conditions.add(new Condition.Unchanged(SystemNamespaces.order(namespace), state.revision()));
+        }
         return new Command.Assign(
-                ofValues.conditions(),
-                OrderWrites.with(state, mayRace ? WholeList.marked(assignment) : assignment, order));
+                conditions, OrderWrites.with(state, mayRace ? WholeList.marked(assignment) : assignment, order));
     }
 
     static Command.Assign merge(String namespace, Namespace present, Map<String, String> values, int looks) {
@@ -116,8 +111,15 @@ record NamespaceImport(
                 List.of(merged));
     }
 
+    /** Commits it only if the namespace has not changed after that revision. */
+    CompletableFuture<Outcome> commitIf(long revision, WriteContext context) {
+        boolean isExact = mode == ImportMode.REPLACE || node.replica().state().revision() >= revision;
+        Command asOfNow = commandIf(revision);
+        return isExact ? context.commit(asOfNow) : context.commitAfterSync(asOfNow, () -> commandIf(revision));
+    }
+
     /** The command that is carried out only if the namespace has not changed after that revision. */
-    Command commandIf(long revision) {
+    private Command commandIf(long revision) {
         Namespace present = node.replica().state().namespace(namespace);
         boolean isMerge = mode == ImportMode.MERGE;
         // What a merge removes is right only for the state that this node has, which may be older than the revision.
@@ -129,47 +131,17 @@ record NamespaceImport(
                 command(1).assignments());
     }
 
+    @SuppressWarnings("ReferenceEquality")
     CompletableFuture<Outcome> write(WriteContext context) {
-        return context.request(by -> write(by, context.deadline(), context.encryption()));
-    }
-
-    private CompletableFuture<Outcome> write(Requester by, Duration deadline, Encryption encryption) {
-        long deadlineNanos = node.nanoTime() + deadline.toNanos();
-        Supplier<Duration> left =
-                () -> Duration.ofNanos(Math.max(0, deadlineNanos + encryption.spentNanos() - node.nanoTime()));
-        IntFunction<CompletableFuture<Outcome>> attempt =
-                looks -> node.writes().write(by, command(looks), left.get(), encryption);
-        CompletableFuture<Outcome> written = new Attempts(
-                        namespace,
-                        attempt,
-                        () -> left.get().isZero(),
-                        node.calls().steps())
-                .next(1);
-        Set<String> keys = mode == ImportMode.REPLACE ? Set.of() : values.keySet();
-        return node.settingWaits().afterWrite(written, () -> Map.of(namespace, keys), deadline);
-    }
-
-    /** Makes attempts until one does not meet a conflict. Immutable. */
-    record Attempts(
-            String namespace, IntFunction<CompletableFuture<Outcome>> attempt, BooleanSupplier isLate, Executor steps) {
-
-        CompletableFuture<Outcome> next(int looks) {
-            return attempt.apply(looks)
-                    .thenComposeAsync(
-                            outcome -> outcome instanceof Outcome.Conflict
-                                    ? afterConflict(looks)
-                                    : CompletableFuture.completedFuture(outcome),
-                            steps);
+        State seen = node.replica().state();
+        Command asOfNow = command(1);
+        if (mode == ImportMode.REPLACE) {
+            return context.write(asOfNow);
         }
-
-        private CompletableFuture<Outcome> afterConflict(int looks) {
-            if (looks < LOOKS_MAX && !isLate.getAsBoolean()) {
-                return next(looks + 1);
-            }
-            return CompletableFuture.failedFuture(new NoQuorumException(
-                    "nothing was written: namespace " + namespace + " changed each of " + looks
-                            + " times that it was to be merged with; try again",
-                    null));
-        }
+        IntFunction<Command> command = looks -> looks == 1 && node.replica().state() == seen ? asOfNow : command(looks);
+        return context.writeInTurn(
+                asOfNow,
+                turn -> turn.repeat(
+                        "namespace " + namespace, looks -> turn.write(command.apply(looks)), conflict -> true));
     }
 }

@@ -9,9 +9,10 @@ import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.WholeList;
 import dev.confab.internal.write.Encryption;
-import dev.confab.internal.write.Requester;
+import dev.confab.internal.write.Turn;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
@@ -22,29 +23,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the items of a list the indexes from 0 on, perhaps without one of them. Used once. */
+/** Gives the items of a list the indexes from 0 on, perhaps without one of them, as of one state. Used once. */
 final class Renumbering {
 
-    private final WriteContext context;
-    private final Node node;
     private final WholeList list;
     private final Encryption encryption;
     private final Map<String, VersionedValue> seen;
     private final Map<String, String> values = new TreeMap<>();
     private final Map<String, String> newNames = new HashMap<>();
 
-    Renumbering(WriteContext context, WholeList list, OptionalInt removed) {
-        this.context = context;
-        this.node = context.node();
+    private Renumbering(State state, WholeList list, OptionalInt removed, Encryption encryption) {
         this.list = list;
-        this.encryption = context.encryption();
-        State state = node.replica().state();
+        this.encryption = encryption;
         this.seen = keysIn(state.namespace(list.namespace()));
         SortedMap<Integer, Map<String, String>> items = ListItems.byIndex(list.name(), seen.keySet());
         if (removed.isPresent() && items.remove(removed.getAsInt()) == null) {
@@ -79,39 +75,48 @@ final class Renumbering {
         return keys;
     }
 
-    CompletableFuture<Outcome> commit() {
-        Map<String, Set<String>> keys = Map.of(list.namespace(), Set.of(list.name(), ListKeys.whole(list.name())));
-        return context.answer(by -> node.settingWaits().afterWrite(attempt(by, 1), () -> keys, context.deadline()));
+    /** Voters can check only that the whole namespace is unchanged, so this tries again after a change of other keys. */
+    static CompletableFuture<Outcome> commit(WriteContext context, WholeList list, OptionalInt removed) {
+        Node node = context.node();
+        Encryption encryption = context.encryption();
+        State atCall = node.replica().state();
+        Renumbering first = new Renumbering(atCall, list, removed, encryption);
+        Function<Turn, CompletableFuture<Outcome>> attempt = turn -> {
+            State state = node.replica().state();
+            if (first.isCurrent(state)) {
+                return turn.write(first.command(state));
+            }
+            return removed.isPresent() // an index means the item that the caller saw
+                    ? CompletableFuture.completedFuture(first.conflict(state))
+                    : turn.write(new Renumbering(state, list, removed, encryption).command(state));
+        };
+        Function<Turn, CompletableFuture<Outcome>> work = turn -> turn.repeat(
+                "namespace " + list.namespace(),
+                number -> attempt.apply(turn),
+                conflict -> removed.isEmpty() || first.isCurrent(node.replica().state()));
+        return context.answer(by -> node.writeInTurn(by, first.command(atCall), context.deadline(), encryption, work));
     }
 
-    /** Voters can check only that the whole namespace is unchanged, so this tries again after a change of other keys. */
-    private CompletableFuture<Outcome> attempt(Requester by, int attempts) {
-        State state = node.replica().state();
-        Namespace present = state.namespace(list.namespace());
-        if (!keysIn(present).equals(seen)) {
-            long revision = seen.values().stream()
-                    .mapToLong(VersionedValue::revision)
-                    .max()
-                    .orElse(0);
-            return CompletableFuture.completedFuture(new Outcome.Conflict(
-                    state.revision(), new Condition.Unchanged(list.namespace(), revision), present.revision()));
-        }
+    private boolean isCurrent(State state) {
+        return keysIn(state.namespace(list.namespace())).equals(seen);
+    }
+
+    private Outcome conflict(State state) {
+        long revision =
+                seen.values().stream().mapToLong(VersionedValue::revision).max().orElse(0);
+        return new Outcome.Conflict(
+                state.revision(),
+                new Condition.Unchanged(list.namespace(), revision),
+                state.namespace(list.namespace()).revision());
+    }
+
+    /** Assignments, because the limits of a transaction would refuse a long list. */
+    private Command command(State state) {
         SortedMap<String, @Nullable String> whole = new TreeMap<>();
         if (!values.keySet().equals(seen.keySet())) {
             whole.putAll(values);
             whole.put(ListKeys.whole(list.name()), null);
         }
-        return node.writes()
-                .write(by, command(state, whole), context.deadline(), encryption)
-                .thenComposeAsync(
-                        outcome -> outcome instanceof Outcome.Conflict && attempts < NamespaceImport.LOOKS_MAX
-                                ? attempt(by, attempts + 1)
-                                : CompletableFuture.completedFuture(outcome),
-                        node.calls().steps());
-    }
-
-    /** Assignments, because the limits of a transaction would refuse a long list. */
-    private Command command(State state, SortedMap<String, @Nullable String> whole) {
         String name = list.namespace();
         List<Condition> conditions = new ArrayList<>(
                 List.of(new Condition.Unchanged(name, state.namespace(name).revision())));
@@ -123,11 +128,9 @@ final class Renumbering {
                     .filter(key -> values.containsKey(key) || !ListKeys.isIn(list.name(), key))
                     .distinct()
                     .toList();
-            OrderWrites.placing(state, name, renamed).ifPresent(order -> {
-                assignments.add(order);
-                conditions.add(new Condition.Unchanged(order.namespace(), state.revision()));
-            });
+            OrderWrites.placing(state, name, renamed).ifPresent(assignments::add);
         }
+        conditions.add(new Condition.Unchanged(SystemNamespaces.order(name), state.revision()));
         return new Command.Assign(conditions, assignments);
     }
 }

@@ -13,6 +13,7 @@ import dev.confab.internal.state.OutcomeWarnings;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.write.Encryption;
+import dev.confab.internal.write.Turn;
 import dev.confab.internal.write.WriteDifferences;
 import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
@@ -28,6 +29,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -177,7 +179,7 @@ public final class Rollback {
         State present = node.replica().state();
         Encryption encryption = context.encryption();
         List<Comparison> differences = new ArrayList<>();
-        List<RollbackPart> all = readParts();
+        List<RollbackPart> all = readParts(target());
         Command unconditional = new Command.Assign(List.of(), command(all).assignments());
         Map<String, Comparison> rehearsed = context.dryRun(unconditional).differences();
         for (RollbackPart part : all) {
@@ -194,17 +196,49 @@ public final class Rollback {
 
     /**
      * Commits it. Throws as {@link #preview} does, before anything is sent. Reading the past blocks: on the disk, or with {@link
-     * ConfabOptions.Builder#historyOnDemand} on the network.
+     * ConfabOptions.Builder#historyOnDemand} on the network. The node then catches up, and reads again if the time or the label stands for
+     * another revision by then; what goes wrong with that fails the future.
      *
      * @return a future of {@code Committed}; of {@code Unchanged} where all was so already; of {@code Conflict} where something changed
-     *     since {@link #ifRevision}, or if keys must move and the order changes meanwhile. It fails as those of {@link ConfigMap} do;
+     *     since {@link #ifRevision}. It fails as those of {@link ConfigMap} do;
      *     nothing is written if limits or rules no longer allow the past values
      */
     public CompletableFuture<Outcome> commit() {
-        List<RollbackPart> all = readParts();
-        Command command = command(all);
+        Map<String, Long> target = target();
+        List<RollbackPart> read = readParts(target);
+        Rollback asked = copy();
+        return context.commitInTurn(
+                command(read),
+                turn -> turn.sync().thenComposeAsync(done -> asked.write(turn, target, read), pastReads()));
+    }
+
+    /** On a node that is up to date. Only the order can be newer than that, and without {@link #ifRevision} it is read again then. */
+    private CompletableFuture<Outcome> write(Turn turn, Map<String, Long> earlierTarget, List<RollbackPart> read) {
+        Map<String, Long> target = target();
+        List<RollbackPart> all = target.equals(earlierTarget) ? read : readParts(target);
         List<String> warnings = warnings(all);
-        return node.calls().answer(() -> context.write(command).thenApply(outcome -> warned(outcome, warnings)));
+        return turn.repeat(
+                        "the order of the keys",
+                        attempt -> CompletableFuture.supplyAsync(() -> command(all), pastReads())
+                                .thenCompose(turn::write),
+                        conflict -> unchangedSince < 0)
+                .thenApply(outcome -> warned(outcome, warnings));
+    }
+
+    private Executor pastReads() {
+        return node.threads().pastReads();
+    }
+
+    /** The caller may go on changing this one. */
+    private Rollback copy() {
+        Rollback copy = new Rollback(context);
+        copy.parts.putAll(parts);
+        places.forEach((name, keys) -> copy.places.put(name, new TreeSet<>(keys)));
+        copy.past = past;
+        copy.withRules = withRules;
+        copy.unchangedSince = unchangedSince;
+        copy.requiresSameRollouts = requiresSameRollouts;
+        return copy;
     }
 
     /**
@@ -212,7 +246,7 @@ public final class Rollback {
      * #preview} does.
      */
     public DryRun dryRun() {
-        List<RollbackPart> all = readParts();
+        List<RollbackPart> all = readParts(target());
         DryRun dryRun = context.dryRun(command(all));
         dryRun.outcome().ifPresent(outcome -> warned(outcome, warnings(all)));
         return dryRun;
@@ -275,7 +309,8 @@ public final class Rollback {
         return outcome;
     }
 
-    private List<RollbackPart> readParts() {
+    /** By namespace, the revision that it goes back to, as far as this node sees. */
+    private Map<String, Long> target() {
         ToLongFunction<String> revisionOf = past;
         if (revisionOf == null || (parts.isEmpty() && places.isEmpty())) {
             throw new IllegalStateException(
@@ -290,7 +325,11 @@ public final class Rollback {
             }
         });
         places.keySet().forEach(name -> revisions.computeIfAbsent(name, revisionOf::applyAsLong));
-        return node.history().at(revisions).values().stream().map(this::part).toList();
+        return revisions;
+    }
+
+    private List<RollbackPart> readParts(Map<String, Long> target) {
+        return node.history().at(target).values().stream().map(this::part).toList();
     }
 
     private RollbackPart part(PastView then) {

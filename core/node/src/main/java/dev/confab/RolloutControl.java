@@ -70,10 +70,12 @@ public final class RolloutControl {
     /** Holds it at its step. The leader still aborts it if a node is unwell. */
     public CompletableFuture<Outcome> pause() {
         Node node = context.node();
-        return context.answer(by -> new ManualPause(
-                        action -> node.write(by, Command.ControlRollout.byHand(id, action), context.deadline()),
-                        () -> node.rollouts().statuses().recordOf(id))
-                .run());
+        return context.commitInTurn(
+                Command.ControlRollout.byHand(id, RolloutAction.PAUSE),
+                turn -> new ManualPause(
+                                action -> turn.write(Command.ControlRollout.byHand(id, action)),
+                                () -> node.rollouts().statuses().recordOf(id))
+                        .run());
     }
 
     /** Lets the leader replace nodes that have left, observe the step again, and go on. */

@@ -9,9 +9,11 @@ import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.write.BearerToken;
+import dev.confab.internal.write.CheckedWrites;
 import dev.confab.internal.write.Encryption;
 import dev.confab.internal.write.Rehearsal;
 import dev.confab.internal.write.Requester;
+import dev.confab.internal.write.Turn;
 import dev.confab.internal.write.Warnings;
 import dev.confab.model.Outcome;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param credential null if the node's certificate counts
  * @param keyring the private keys that its writes may use
- * @param checksOwnGrants whether its dry runs check the grants of the node's certificate
+ * @param origin the dry runs of a request do not check the grants of the node's certificate
  * @param mayRead the namespaces that the warnings of its writes may name
  */
 record WriteContext(
@@ -36,7 +39,7 @@ record WriteContext(
         Duration deadline,
         @Nullable Credential credential,
         Keyring keyring,
-        boolean checksOwnGrants,
+        Requester.Origin origin,
         Predicate<String> mayRead) {
 
     /** On behalf of the node itself, without a reason. */
@@ -48,7 +51,7 @@ record WriteContext(
                 deadline,
                 null,
                 instance.reads().keyring(),
-                true,
+                Requester.Origin.APPLICATION,
                 namespace -> true);
     }
 
@@ -64,7 +67,7 @@ record WriteContext(
     }
 
     WriteContext as(String newAuthor) {
-        return new WriteContext(instance, newAuthor, reason, deadline, credential, keyring, checksOwnGrants, mayRead);
+        return new WriteContext(instance, newAuthor, reason, deadline, credential, keyring, origin, mayRead);
     }
 
     WriteContext as(Credential newCredential) {
@@ -73,23 +76,16 @@ record WriteContext(
                     "a token goes only to the voters' certificates, and this node does not know them;"
                             + " start it with Tls.voters(...)");
         }
-        return new WriteContext(instance, author, reason, deadline, newCredential, keyring, checksOwnGrants, mayRead);
+        return new WriteContext(instance, author, reason, deadline, newCredential, keyring, origin, mayRead);
     }
 
     WriteContext because(String newReason) {
-        return new WriteContext(instance, author, newReason, deadline, credential, keyring, checksOwnGrants, mayRead);
+        return new WriteContext(instance, author, newReason, deadline, credential, keyring, origin, mayRead);
     }
 
     WriteContext within(Duration newDeadline) {
         return new WriteContext(
-                instance,
-                author,
-                reason,
-                Writes.requireDeadline(newDeadline),
-                credential,
-                keyring,
-                checksOwnGrants,
-                mayRead);
+                instance, author, reason, Writes.requireDeadline(newDeadline), credential, keyring, origin, mayRead);
     }
 
     /** For an operation of the HTTP API, which checks rights itself. */
@@ -101,7 +97,7 @@ record WriteContext(
                 deadline,
                 credential,
                 usesKeys ? keyring : keyring.locked(),
-                false,
+                Requester.Origin.REQUEST,
                 callerMayRead);
     }
 
@@ -120,6 +116,21 @@ record WriteContext(
         return node().calls().answer(() -> write(command));
     }
 
+    /** As {@link #write}, for a command that depends on what is stored; see {@link CheckedWrites#inTurn}. */
+    CompletableFuture<Outcome> writeInTurn(Command asOfNow, Function<Turn, CompletableFuture<Outcome>> work) {
+        return request(by -> node().writeInTurn(by, asOfNow, deadline, encryption(), work));
+    }
+
+    /** As {@link #writeInTurn}, with a future for the application. */
+    CompletableFuture<Outcome> commitInTurn(Command asOfNow, Function<Turn, CompletableFuture<Outcome>> work) {
+        return node().calls().answer(() -> writeInTurn(asOfNow, work));
+    }
+
+    /** As {@link #commitInTurn}, with the command that the supplier makes once this node is up to date. */
+    CompletableFuture<Outcome> commitAfterSync(Command asOfNow, Supplier<Command> command) {
+        return commitInTurn(asOfNow, turn -> turn.sync().thenCompose(done -> turn.write(command.get())));
+    }
+
     /**
      * Gets the token and makes the call, all of whose steps use that token. Call it on the application's thread, since the credential is its
      * code. What that throws fails the future.
@@ -131,7 +142,7 @@ record WriteContext(
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return call.apply(new Requester(author, reason, token, mayRead));
+        return call.apply(new Requester(author, reason, token, mayRead, origin));
     }
 
     /** As {@link #request}, with a future for the application. */
@@ -151,8 +162,9 @@ record WriteContext(
         Rehearsal rehearsal = node().writes().rehearse(cause, command, encryption, now);
         DryRunEvaluation evaluation = rehearsal.evaluation();
         Permissions permissions = node().permissions();
-        boolean knowsCaller =
-                checksOwnGrants && credential == null && permissions.voters().isSet();
+        boolean knowsCaller = origin == Requester.Origin.APPLICATION
+                && credential == null
+                && permissions.voters().isSet();
         DryRun dryRun = DryRun.of(
                 command,
                 knowsCaller

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.format.ConfigFormatException;
 import dev.confab.internal.state.Namespace;
-import dev.confab.model.Condition;
 import dev.confab.model.ImportMode;
-import dev.confab.model.NoQuorumException;
-import dev.confab.model.Outcome;
 import dev.confab.model.VersionedValue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +17,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -146,25 +142,6 @@ final class ImportTest {
         assertThat(NamespaceImport.merge("a", present, Map.of("servers", "x"), last + 1)
                         .conditions())
                 .hasSize(1);
-    }
-
-    @Test
-    void shouldGiveUpAMergeWhoseNamespaceChangesAgainAndAgain() {
-        Outcome conflict = new Outcome.Conflict(7, new Condition.Unchanged("a", 5), 6);
-        AtomicInteger looks = new AtomicInteger();
-
-        CompletableFuture<Outcome> written = new NamespaceImport.Attempts(
-                        "a",
-                        look -> {
-                            looks.set(look);
-                            return CompletableFuture.completedFuture(conflict);
-                        },
-                        () -> false,
-                        Runnable::run)
-                .next(1);
-
-        assertThat(looks).hasValue(NamespaceImport.LOOKS_MAX);
-        assertThatThrownBy(written::join).hasCauseInstanceOf(NoQuorumException.class);
     }
 
     @ParameterizedTest

@@ -148,6 +148,15 @@ public final class NodeThreads {
         return requests.offer(task, delay);
     }
 
+    /** For a write's reads of the past, which may block on the disk or the network; after the end in the caller's thread. */
+    public Executor pastReads() {
+        return task -> {
+            if (!request(task, Duration.ZERO)) {
+                runGuarded(task);
+            }
+        };
+    }
+
     /** Listeners run here, unless they bring an executor. What is given after the end is dropped. */
     public Executor listeners() {
         return retrying(listeners::offer);

@@ -47,6 +47,7 @@ import dev.confab.internal.write.LogTimeChecks;
 import dev.confab.internal.write.Requester;
 import dev.confab.internal.write.SettingWaits;
 import dev.confab.internal.write.Syncs;
+import dev.confab.internal.write.Turn;
 import dev.confab.internal.write.Writer;
 import dev.confab.model.ClosedException;
 import dev.confab.model.Outcome;
@@ -63,6 +64,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -501,12 +503,18 @@ public final class Node extends Instance {
         return write(new Requester(author, reason), command, deadline);
     }
 
-    /** For a write of several attempts, which waits for its settings after the last one. */
-    public SettingWaits settingWaits() {
-        return writing.settingWaits;
+    /** As {@link #write(Requester, Command, Duration, Encryption)}, for a write that reads first; see {@link CheckedWrites#inTurn}. */
+    public CompletableFuture<Outcome> writeInTurn(
+            Requester by,
+            Command asOfNow,
+            Duration deadline,
+            Encryption encryption,
+            Function<Turn, CompletableFuture<Outcome>> work) {
+        return writing.settingWaits.afterWrite(
+                writing.checked.inTurn(by, asOfNow, deadline, encryption, work), asOfNow, deadline);
     }
 
-    /** How writes are checked and encrypted, for such attempts, dry runs and previews. */
+    /** How writes are checked and encrypted, for dry runs and previews. */
     public CheckedWrites writes() {
         return writing.checked;
     }

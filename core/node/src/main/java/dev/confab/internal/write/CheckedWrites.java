@@ -6,6 +6,7 @@ import dev.confab.internal.concurrent.InFlight;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Cause;
+import dev.confab.internal.state.ClusterSettings;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  * again where something came between. The first look is in the thread of the caller, unless the write has to wait in the {@link
  * WriteQueue}; any other is on the thread for checks. Thread-safe.
  *
- * <p>What this node sees may be old. So it refuses nothing by itself before the leader has told it how far all others are.
+ * <p>What this node sees may be old. So it refuses nothing by itself before the leader has told it how far all others are. A write
+ * that other values can make go again takes a turn, so that later writes wait for it.
  */
 public final class CheckedWrites {
 
@@ -48,6 +51,7 @@ public final class CheckedWrites {
     private final Writer writer;
     private final Replica replica;
     private final NodeChecks checks;
+    private final RecentView view;
     private final WriteQueue queue;
     private final Executor later;
     private final Vitals vitals;
@@ -65,11 +69,13 @@ public final class CheckedWrites {
         this.writer = writer;
         this.replica = replica;
         this.checks = checks;
+        this.view = view;
         this.queue = new WriteQueue(
                 view, command -> KeyLock.of(command, replica.state(), checks.keyring()), threads, nanoTime);
         this.later = threads.checks();
         this.vitals = threads.supervisor().watch("the checks of writes");
         this.nanoTime = nanoTime;
+        writer.onTokenPending(queue::onTokenPending);
     }
 
     /** As {@link Writer#write}; it fails with an {@link InvalidValueException} where values break rules. */
@@ -77,30 +83,54 @@ public final class CheckedWrites {
         return write(by, command, deadline, encryption());
     }
 
-    /** For a caller that makes several attempts with the same values, one after the other. */
+    /** As the other, with the private keys that this write may use. */
     public CompletableFuture<Outcome> write(Requester by, Command command, Duration deadline, Encryption encryption) {
-        Cause cause = new Cause(by.author(), replica.node().name(), by.reason()); // throws for bad texts
-        WriteQueue.Start unchecked = left -> writer.write(by, command, left);
-        return switch (command.kind()) {
-            case UPDATE, ASSIGN, SCHEDULE, CHECKED, START_ROLLOUT, CONTROL_ROLLOUT ->
-                counted(command, deadline, left -> new Written(by, cause, command, encryption).start(left));
-            case FOUND, RECOVER, UPGRADE_RULES, CHANGE_LIMITS, TICK, COMPACT, ADMIT_NODES ->
-                counted(command, deadline, unchecked);
-            case SYNC -> submit(command, deadline, unchecked);
+        Call call = new Call(by, encryption);
+        ClusterSettings settings = replica.state().settings();
+        if (command instanceof Command.Sync) {
+            return submit(by, command, deadline, (left, claim) -> writer.write(by, command, left));
+        } else if (command.isFor(settings)) {
+            return totals.counted(
+                    submit(by, command, deadline, (left, claim) -> call.send(command, left, claim)), nanoTime);
+        } else if (!settings.isFounded()) {
+            return totals.counted(
+                    CompletableFuture.failedFuture(
+                            Writer.unsupported(command, settings).orElseThrow()),
+                    nanoTime);
+        }
+        // The cluster's rules may have been raised meanwhile.
+        return inTurn(by, command, deadline, encryption, turn -> turn.sync().thenCompose(done -> turn.write(command)));
+    }
+
+    /**
+     * Makes a write whose command depends on what is stored. Later writes wait until the future of its work has completed.
+     *
+     * @param asOfNow its command by this node's present copy, which says what it writes and how large it is
+     * @param work begins in the caller's thread, or on the thread for checks
+     */
+    public CompletableFuture<Outcome> inTurn(
+            Requester by,
+            Command asOfNow,
+            Duration deadline,
+            Encryption encryption,
+            Function<Turn, CompletableFuture<Outcome>> work) {
+        Call call = new Call(by, encryption);
+        WriteQueue.Start start = (left, claim) -> {
+            queue.takeTurn(claim);
+            Turn.Steps steps = new Turn.Steps(
+                    (command, time) -> call.send(command, time, claim),
+                    view::refresh,
+                    () -> queue.onAnswered(claim),
+                    later);
+            return work.apply(new Turn(steps, left, () -> nanoTime.getAsLong() - encryption.spentNanos()));
         };
+        return totals.counted(submit(by, asOfNow, deadline, start), nanoTime);
     }
 
-    private CompletableFuture<Outcome> counted(Command command, Duration deadline, WriteQueue.Start start) {
-        CompletableFuture<Outcome> written = Writer.unsupported(
-                        command, replica.state().settings())
-                .map(CompletableFuture::<Outcome>failedFuture)
-                .orElseGet(() -> submit(command, deadline, start));
-        return totals.counted(written, nanoTime);
-    }
-
-    private CompletableFuture<Outcome> submit(Command command, Duration deadline, WriteQueue.Start start) {
+    private CompletableFuture<Outcome> submit(
+            Requester by, Command command, Duration deadline, WriteQueue.Start start) {
         return inFlight.run(
-                () -> queue.submit(command, deadline, start),
+                () -> queue.submit(by, command, deadline, start),
                 () -> new ClosedException("this node is closed; start another"));
     }
 
@@ -165,6 +195,32 @@ public final class CheckedWrites {
         return dryRunEvaluation.with(new Decision.Invalid(state.revision(), first, count));
     }
 
+    /** What all commands of one call share. */
+    private final class Call {
+
+        private final Requester by;
+        private final Cause cause;
+        private final Encryption encryption;
+
+        /** Throws for bad texts. */
+        private Call(Requester by, Encryption encryption) {
+            this.by = by;
+            this.cause = new Cause(by.author(), replica.node().name(), by.reason());
+            this.encryption = encryption;
+        }
+
+        private CompletableFuture<Outcome> send(Command command, Duration left, Claim claim) {
+            return switch (command.kind()) {
+                case UPDATE, ASSIGN, SCHEDULE, CHECKED, START_ROLLOUT, CONTROL_ROLLOUT ->
+                    command.isFor(replica.state().settings())
+                            ? new Written(this, command, claim).start(left)
+                            : writer.write(by, command, left); // which refuses it
+                case FOUND, RECOVER, UPGRADE_RULES, CHANGE_LIMITS, TICK, COMPACT, ADMIT_NODES, SYNC ->
+                    writer.write(by, command, left);
+            };
+        }
+    }
+
     /** A write that its caller waits for. One step at a time. */
     private final class Written {
 
@@ -173,16 +229,18 @@ public final class CheckedWrites {
         private final Cause cause;
         private final Command command;
         private final Encryption encryption;
+        private final Claim claim;
         private long deadlineNanos;
         private long confirmed = Long.MAX_VALUE;
         private int looks;
         private boolean mayWarn;
 
-        private Written(Requester by, Cause cause, Command command, Encryption encryption) {
-            this.by = by;
-            this.cause = cause;
+        private Written(Call call, Command command, Claim claim) {
+            this.by = call.by;
+            this.cause = call.cause;
             this.command = command;
-            this.encryption = encryption;
+            this.encryption = call.encryption;
+            this.claim = claim;
         }
 
         private CompletableFuture<Outcome> start(Duration deadline) {
@@ -200,6 +258,9 @@ public final class CheckedWrites {
             }
             NodeChecks.Look look = checks.look(state, cause, command, encryption, looks);
             encryption.spend(nanoTime.getAsLong() - begunNanos);
+            if (!look.isPassed() || changesChecks(command) || dependsOnValues(look.command())) {
+                queue.takeTurn(claim);
+            }
             if (look.isPassed()) {
                 mayWarn = Warnings.mayApply(state, command, checks.now());
                 vitals.whenComplete(
@@ -211,6 +272,15 @@ public final class CheckedWrites {
                 vitals.whenComplete(
                         writer.sync(by, left()), (outcome, failure) -> later(() -> synced(outcome, failure)));
             }
+        }
+
+        /** Whether the checks have added a condition that a write of values can break. */
+        private boolean dependsOnValues(Command sent) {
+            List<Condition> looks = sent instanceof Command.Checked checked ? checked.looks() : List.of();
+            List<Condition> all = Edits.conditions(sent);
+            List<Condition> added =
+                    all.subList(Math.min(Edits.conditions(command).size(), all.size()), all.size());
+            return isAnyOnValues(looks) || isAnyOnValues(added);
         }
 
         /** The caller's conditions for a command that has none of its own; voters answer that they do not hold as they do for a look. */
@@ -309,6 +379,8 @@ public final class CheckedWrites {
         }
 
         private void lookAgain(long revision, @Nullable Throwable why) {
+            queue.takeTurn(claim);
+            queue.onAnswered(claim);
             if (replica.state().revision() < revision) {
                 fail("revision " + revision + ", at which it is to be checked, did not come within the deadline", why);
             } else if (looks >= LOOKS_MAX) {
@@ -366,6 +438,24 @@ public final class CheckedWrites {
         private long nanos() {
             return nanoTime.getAsLong() - encryption.spentNanos();
         }
+    }
+
+    /** Until a change of rules or seals is decided, no later write knows how it is to be checked and encrypted. */
+    private static boolean changesChecks(Command command) {
+        return Edits.touches(command, CheckedWrites::isOfChecks);
+    }
+
+    private static boolean isAnyOnValues(List<Condition> conditions) {
+        for (Condition condition : conditions) {
+            if (!isOfChecks(condition.namespace())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isOfChecks(String namespace) {
+        return SystemNamespaces.ruledBy(namespace) != null || SystemNamespaces.isSealRecord(namespace);
     }
 
     private static boolean isSealedAfter(long revision, State state, String namespace) {

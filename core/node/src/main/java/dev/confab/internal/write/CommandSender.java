@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,7 @@ public final class CommandSender implements Steppable {
     private long warnedNanos; // when the log last said that commands wait for long
     private long attemptNanos = ATTEMPT_MAX.toNanos(); // how long the next attempt may take
     private @Nullable Flight flight;
+    private volatile Consumer<BearerToken> pendingTokens = token -> {};
     private boolean isPaused;
     private boolean isClosed;
 
@@ -86,6 +88,11 @@ public final class CommandSender implements Steppable {
         this.origin = origin;
         this.answeredNanos = nanoTime.getAsLong();
         this.warnedNanos = answeredNanos - WARNING_PAUSE_NANOS;
+    }
+
+    /** Tells that action, with no lock held, of each token that the leader could not verify yet. */
+    void onTokenPending(Consumer<BearerToken> action) {
+        pendingTokens = action;
     }
 
     /**
@@ -236,11 +243,14 @@ public final class CommandSender implements Steppable {
     private void onReturn(Flight returned, @Nullable List<Answer> answers, @Nullable Throwable failure) {
         boolean hasAnswers =
                 answers != null && answers.size() == returned.batch().size();
+        Throwable cause = failure == null ? null : Failures.unwrap(failure);
+        if (cause instanceof TokenPendingException) {
+            pendingTokens.accept(returned.batch().get(0).token());
+        }
         List<Runnable> completions = new ArrayList<>();
         synchronized (this) {
             boolean isCurrent = flight == returned;
             learnPatience(returned, hasAnswers);
-            Throwable cause = failure == null ? null : Failures.unwrap(failure);
             if (isCurrent && cause instanceof InvalidTokenException refusal) {
                 flight = null;
                 answeredNanos = nanoTime.getAsLong();

@@ -2,17 +2,17 @@ package dev.confab.internal.write;
 
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Command;
-import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
-import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.seal.Seal;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The sealed keys that a write locks until it ends. Such a write may have to be made again, with another key or other stored
- * values, and must not then overwrite a later one. Guarded by its {@link WriteQueue}.
+ * The sealed keys of a write, or of all that share a turn; see {@link Turns}. Such a write may have to be made again, with another key, and
+ * must not then overwrite a later one. Guarded by its {@link WriteQueue}.
  */
 final class KeyLock {
 
@@ -21,14 +21,11 @@ final class KeyLock {
 
     private final Map<String, Set<String>> keys = new HashMap<>();
 
-    /** It seals a prefix: until that is decided, no later write knows whether to encrypt. */
-    private boolean isOfEverything;
+    /** The seals that its writes have seen. If one has changed, all of them go again, and a new write must not overtake them. */
+    private Set<@Nullable Seal> seals = new HashSet<>();
 
     static KeyLock of(Command command, State state, Keyring keyring) {
         KeyLock lock = new KeyLock();
-        for (Operation operation : Edits.operations(command)) {
-            lock.isOfEverything |= SystemNamespaces.isSealRecord(operation.namespace());
-        }
         if (SealedWrite.isConcerned(state, keyring, command)) {
             Edits.operations(command).forEach(each -> lock.add(each.namespace(), each.key(), state, keyring));
             Edits.assignments(command).forEach(each -> lock.add(each.namespace(), ALL_KEYS, state, keyring));
@@ -41,31 +38,24 @@ final class KeyLock {
         if (keyring.mustEncrypt(state.seals(), owner)) {
             boolean isAlone = owner.equals(namespace) && !state.schemaOf(owner).compares(key);
             keys.computeIfAbsent(owner, any -> new HashSet<>()).add(isAlone ? key : ALL_KEYS);
+            seals.add(state.seals().of(owner));
         }
     }
 
-    /** Adds another lock to this one, unless they overlap. */
-    boolean tryAdd(KeyLock other) {
-        if (isOfEverything) {
-            return false;
-        }
-        for (Map.Entry<String, Set<String>> each : other.keys.entrySet()) {
-            if (overlaps(each.getKey(), each.getValue())) {
-                return false;
-            }
-        }
-        add(other);
-        return true;
+    /** Whether a write with that lock may join those of this one. */
+    boolean admits(KeyLock other) {
+        return seals.equals(other.seals)
+                && other.keys.entrySet().stream().noneMatch(each -> overlaps(each.getKey(), each.getValue()));
     }
 
     void add(KeyLock other) {
-        isOfEverything |= other.isOfEverything;
+        seals = other.seals;
         other.keys.forEach((namespace, some) ->
                 keys.computeIfAbsent(namespace, any -> new HashSet<>()).addAll(some));
     }
 
     boolean isEmpty() {
-        return !isOfEverything && keys.isEmpty();
+        return keys.isEmpty();
     }
 
     private boolean overlaps(String namespace, Set<String> wanted) {
@@ -78,7 +68,6 @@ final class KeyLock {
 
     /** Takes back a lock that was added. */
     void remove(KeyLock other) {
-        isOfEverything &= !other.isOfEverything;
         other.keys.forEach((namespace, some) -> keys.computeIfPresent(namespace, (any, held) -> {
             some.forEach(held::remove);
             return held.isEmpty() ? null : held;

@@ -7,10 +7,18 @@ import java.util.function.Predicate;
  *
  * @param mayRead the namespaces that its warnings may name
  */
-public record Requester(String author, String reason, BearerToken token, Predicate<String> mayRead) {
+public record Requester(String author, String reason, BearerToken token, Predicate<String> mayRead, Origin origin) {
+
+    /** Where a write comes from, which decides whose turns it waits for. */
+    public enum Origin {
+        /** Its writes keep the order of their calls. */
+        APPLICATION,
+        /** A request of the HTTP API. Requests have no order, and must not delay those of other tenants. */
+        REQUEST
+    }
 
     /** Without a token, and for a member, which reads everything. */
     public Requester(String author, String reason) {
-        this(author, reason, BearerToken.NONE, namespace -> true);
+        this(author, reason, BearerToken.NONE, namespace -> true, Origin.APPLICATION);
     }
 }

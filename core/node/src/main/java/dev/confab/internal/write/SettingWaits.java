@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
  * The last step of the application's writes and syncs: waits until its settings show the result. It comes after the last attempt,
@@ -59,12 +58,6 @@ public final class SettingWaits {
      */
     public CompletableFuture<Outcome> afterWrite(
             CompletableFuture<Outcome> written, Command command, Duration deadline) {
-        return afterWrite(written, () -> keysOf(command), deadline);
-    }
-
-    /** As the other, for a write of several attempts. The keys are as for {@link SettingHub#whenWritten}. */
-    public CompletableFuture<Outcome> afterWrite(
-            CompletableFuture<Outcome> written, Supplier<Map<String, Set<String>>> keys, Duration deadline) {
         long deadlineNanos = nanoTime.getAsLong() + deadline.toNanos();
         CompletableFuture<Outcome> told = new CompletableFuture<>();
         vitals.whenComplete(written, (outcome, failure) -> {
@@ -73,7 +66,7 @@ public final class SettingWaits {
                 return;
             }
             try {
-                await(settings.whenWritten(outcome, keys), outcome, deadlineNanos, told);
+                await(settings.whenWritten(outcome, () -> keysOf(command)), outcome, deadlineNanos, told);
             } catch (RuntimeException | Error e) {
                 told.complete(invisible(outcome));
                 throw e;
@@ -105,7 +98,8 @@ public final class SettingWaits {
                 (namespace, key, value) ->
                         keys.computeIfAbsent(namespace, any -> new HashSet<>()).add(key));
         Edits.assignments(command).stream()
-                .filter(each -> each.mode() == ImportMode.REPLACE)
+                .filter(each ->
+                        each.mode() == ImportMode.REPLACE || each.values().isEmpty())
                 .forEach(each -> keys.put(each.namespace(), Set.of()));
         return keys;
     }

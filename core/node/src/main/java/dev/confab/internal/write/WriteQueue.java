@@ -11,22 +11,24 @@ import dev.confab.model.LimitExceededException;
 import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts a node's writes in the order in which they were made. Nearly all start at once, in their caller's thread. A write waits while
- * the node has no {@link RecentView}, or while an earlier one has a {@link KeyLock} on its keys; all later ones wait behind it, and start on
- * the thread for checks. Deadlines and limits count as in {@link CommandSender}. Thread-safe.
+ * Starts a node's writes. Nearly all start at once, in their caller's thread. A write waits while the node has no {@link RecentView}, or
+ * while an earlier one has a {@linkplain Turns turn}, and then starts on the thread for checks. The application's writes start in the order
+ * of their calls; a request of the HTTP API waits behind no other waiting write. Deadlines and limits count as in {@link CommandSender}.
+ * Thread-safe.
  */
 final class WriteQueue {
 
@@ -38,40 +40,42 @@ final class WriteQueue {
     private final NodeThreads threads;
     private final PausableClock clock; // does not count the time in which earlier writes are checked and encrypted
     private final Vitals vitals;
-    private final Map<KeyLock, CompletableFuture<Outcome>> holders = new HashMap<>();
-    private final Set<Waiting> waiting = new LinkedHashSet<>();
-    private KeyLock held = new KeyLock(); // the union of the holders' locks
+    private final Turns turns = new Turns();
+    private final Set<Waiting> ofApplication = new LinkedHashSet<>();
+    private final Set<Waiting> ofRequests = new LinkedHashSet<>();
     private long waitingChars;
-    private long answeredNanos; // when the leader last decided a write of this node
-    private @Nullable Waiting busy; // the first, while it starts or refreshes the view
+    private long waitedCount;
+    private long answeredNanos; // when the leader last decided a write of the application
+    private @Nullable Waiting busy; // while it starts, or refreshes the view
     private boolean isClosed;
 
     /** Starts a write that has that much time left. */
     interface Start {
-        CompletableFuture<Outcome> within(Duration left);
+        CompletableFuture<Outcome> within(Duration left, Claim claim);
     }
 
     private final class Waiting {
 
-        private final CompletableFuture<Outcome> result;
+        private final long number = waitedCount++;
         private final long sinceNanos = clock.nanos();
-        private final Command command;
+        private final Claim claim;
         private final Duration deadline;
         private final Start start;
         private final long chars;
         private SerialExecutor.@Nullable Timer timer;
 
-        private Waiting(Command command, Duration deadline, Start start, CompletableFuture<Outcome> result) {
-            this.result = result;
-            this.command = command;
+        private Waiting(Claim claim, Duration deadline, Start start) {
+            this.claim = claim;
             this.deadline = deadline;
             this.start = start;
-            this.chars = Edits.chars(command);
+            this.chars = Edits.chars(claim.command());
         }
 
         private Duration left() {
             long now = clock.nanos();
-            return Duration.ofNanos(Math.max(0, deadline.toNanos() - Math.min(now - sinceNanos, now - answeredNanos)));
+            long waitedNanos =
+                    Math.min(now - sinceNanos, claim.isOfApplication() ? now - answeredNanos : Long.MAX_VALUE);
+            return Duration.ofNanos(Math.max(0, deadline.toNanos() - waitedNanos));
         }
     }
 
@@ -85,22 +89,26 @@ final class WriteQueue {
         threads.supervisor().addRepair(this::repair);
     }
 
-    CompletableFuture<Outcome> submit(Command command, Duration deadline, Start start) {
+    CompletableFuture<Outcome> submit(Requester by, Command command, Duration deadline, Start start) {
         boolean needsView = needsView(command);
         KeyLock lock = lockOf.apply(command);
-        CompletableFuture<Outcome> result = new CompletableFuture<>();
-        threads.watchdog().watch(result, deadline, why -> giveUp(result, why));
+        Claim claim = new Claim(by, command);
+        CompletableFuture<Outcome> result = claim.result();
+        threads.watchdog().watch(result, deadline, why -> giveUp(claim, why));
         try {
             synchronized (this) {
                 if (isClosed) {
                     result.completeExceptionally(new ClosedException("this node is closed; start another"));
                     return result;
-                } else if (!waiting.isEmpty() || needsView || !tryLock(lock, result)) {
-                    enqueue(new Waiting(command, deadline, start, result));
+                } else if ((claim.isOfApplication() && !ofApplication.isEmpty())
+                        || needsView
+                        || !turns.admit(claim, lock)) {
+                    enqueue(new Waiting(claim, deadline, start));
                     return result;
                 }
+                turns.onStart(claim, lock);
             }
-            start(start, deadline, lock, result);
+            start(start, deadline, claim);
             return result;
         } catch (RuntimeException e) {
             result.completeExceptionally(e);
@@ -111,91 +119,113 @@ final class WriteQueue {
         }
     }
 
+    /** Makes later writes wait until that running one has ended. To hold up all of them, call it before its start returns. */
+    synchronized void takeTurn(Claim claim) {
+        if (!claim.result().isDone()) {
+            turns.take(claim);
+        }
+    }
+
+    /** The leader has answered a step of that write, so the deadlines behind it begin anew. */
+    synchronized void onAnswered(Claim claim) {
+        claim.setTokenPending(false);
+        answeredNanos = claim.isOfApplication() ? clock.nanos() : answeredNanos;
+    }
+
+    /** The leader cannot verify that token yet. Writes with others, or with none, no longer wait for its writes. */
+    synchronized void onTokenPending(BearerToken token) {
+        turns.onTokenPending(token);
+        ofApplication.stream()
+                .filter(each -> each.claim.token().equals(token))
+                .forEach(each -> each.claim.setTokenPending(true));
+        advanceIfAnyWaits();
+    }
+
     /** Fails what waits, and takes no more. */
     void close() {
         List<Waiting> left;
         synchronized (this) {
             isClosed = true;
-            left = waiting.stream().filter(each -> each != busy).toList();
+            left = waiting().filter(each -> each != busy).toList();
             left.forEach(this::remove);
         }
-        left.forEach(each -> each.result.completeExceptionally(notWritten("this node was closed")));
+        left.forEach(each -> each.claim.result().completeExceptionally(notWritten("this node was closed")));
+    }
+
+    private Stream<Waiting> waiting() {
+        return Stream.concat(ofApplication.stream(), ofRequests.stream());
+    }
+
+    private Set<Waiting> lineOf(Waiting write) {
+        return write.claim.isOfApplication() ? ofApplication : ofRequests;
     }
 
     private boolean needsView(Command command) {
         return !view.isRecent() && Edits.namespaces(command).findAny().isPresent();
     }
 
-    private boolean tryLock(KeyLock lock, CompletableFuture<Outcome> holder) {
-        if (!held.tryAdd(lock)) {
-            return false;
-        }
-        if (!lock.isEmpty()) {
-            holders.put(lock, holder);
-        }
-        return true;
-    }
-
-    /** The write is overdue on a sick node. It may have been dropped with its lock or its place in the queue. */
-    @SuppressWarnings({"ReferenceEquality", "UndefinedEquals"}) // a write is known by its future
-    private synchronized RuntimeException giveUp(CompletableFuture<Outcome> result, String why) {
+    /** The write is overdue on a sick node. It may have been dropped with its turn or its place in the queue. */
+    private synchronized RuntimeException giveUp(Claim claim, String why) {
         Optional<Waiting> queued =
-                waiting.stream().filter(each -> each.result == result).findFirst();
-        boolean isUnsent = queued.isPresent() && queued.get() != busy;
+                waiting().filter(each -> each.claim.equals(claim)).findFirst();
+        boolean isUnsent = queued.isPresent() && !queued.get().equals(busy);
         queued.ifPresent(this::remove);
-        if (holders.values().remove(result) || queued.isPresent()) {
+        if (turns.onEnd(claim) || queued.isPresent()) {
             repair();
         }
         return isUnsent ? notWritten(why) : Writer.overdue(why);
     }
 
     private synchronized void repair() {
-        holders.values().removeIf(CompletableFuture::isDone); // an Error failed them, and kept them from unlocking
-        KeyLock all = new KeyLock();
-        holders.keySet().forEach(all::add);
-        held = all;
-        if (!waiting.isEmpty()) {
-            advanceLater();
-        }
+        turns.repair();
+        advanceIfAnyWaits();
     }
 
     private void enqueue(Waiting write) {
-        LimitExceededException excess = PendingCommands.excess(waiting.size() + 1L, waitingChars + write.chars);
+        long count = ofApplication.size() + ofRequests.size() + 1L;
+        LimitExceededException excess = PendingCommands.excess(count, waitingChars + write.chars);
         if (excess != null) {
-            write.result.completeExceptionally(excess);
+            write.claim.result().completeExceptionally(excess);
             return;
         }
-        waiting.add(write);
+        Set<Waiting> line = lineOf(write);
+        line.add(write);
         waitingChars += write.chars;
         write.timer = threads.later(write.deadline, () -> expire(write));
-        if (waiting.size() == 1) {
+        Claim first = line.iterator().next().claim;
+        if (first.equals(write.claim) || !first.isOfApplication() || first.isTokenPending()) {
             advanceLater();
         }
     }
 
-    private void start(Start start, Duration left, KeyLock lock, CompletableFuture<Outcome> result) {
+    private void start(Start start, Duration left, Claim claim) {
         CompletableFuture<Outcome> started;
         clock.pause();
         try {
-            started = start.within(left);
+            started = start.within(left, claim);
         } catch (RuntimeException | Error e) {
-            release(lock, false);
+            release(claim, false);
             throw e;
         } finally {
             clock.resume();
         }
         vitals.whenComplete(started, (outcome, failure) -> {
-            release(lock, !(failure instanceof NoQuorumException || failure instanceof IndeterminateWriteException));
-            complete(result, outcome, failure);
+            Throwable why = failure == null ? null : Failures.unwrap(failure);
+            release(claim, !(why instanceof NoQuorumException || why instanceof IndeterminateWriteException));
+            complete(claim.result(), outcome, why);
         });
     }
 
-    private synchronized void release(KeyLock lock, boolean isAnswered) {
-        if (!lock.isEmpty() && holders.remove(lock) != null) {
-            held.remove(lock);
+    private synchronized void release(Claim claim, boolean isAnswered) {
+        turns.onEnd(claim);
+        if (isAnswered) {
+            onAnswered(claim);
         }
-        answeredNanos = isAnswered ? clock.nanos() : answeredNanos;
-        if (!waiting.isEmpty()) {
+        advanceIfAnyWaits();
+    }
+
+    private void advanceIfAnyWaits() {
+        if (!ofApplication.isEmpty() || !ofRequests.isEmpty()) {
             advanceLater();
         }
     }
@@ -217,37 +247,65 @@ final class WriteQueue {
         }
     }
 
-    /** Takes one step for the first write. */
+    /** Takes one step for the oldest write that may start. */
     private void advance() {
-        Waiting first;
+        Waiting next;
         Duration left;
-        KeyLock lock;
+        boolean needsView;
         synchronized (this) {
-            if (waiting.isEmpty() || busy != null) {
+            next = busy == null ? next() : null;
+            if (next == null) {
                 return;
             }
-            first = waiting.iterator().next();
-            lock = needsView(first.command) ? null : lockOf.apply(first.command);
-            left = first.left();
-            if (lock != null && !tryLock(lock, first.result)) {
-                return;
+            left = next.left();
+            needsView = needsView(next.claim.command());
+            if (!needsView) {
+                turns.onStart(next.claim, lockOf.apply(next.claim.command()));
             }
-            busy = first;
+            busy = next;
         }
-        if (lock == null) {
-            vitals.whenComplete(view.refresh(left), (nothing, failure) -> onRefreshed(first, failure));
+        if (needsView) {
+            vitals.whenComplete(view.refresh(left), (nothing, failure) -> onRefreshed(next, failure));
             return;
         }
         try {
-            start(first.start, left, lock, first.result);
+            start(next.start, left, next.claim);
         } catch (RuntimeException | Error e) {
-            first.result.completeExceptionally(e);
+            next.claim.result().completeExceptionally(e);
             if (e instanceof Error) {
                 vitals.failed(e);
             }
         } finally {
-            goOn(first, true);
+            goOn(next, true);
         }
+    }
+
+    private @Nullable Waiting next() {
+        return Stream.concat(
+                        Stream.ofNullable(nextOfApplication()),
+                        ofRequests.stream().filter(this::isAdmitted).limit(1))
+                .min(Comparator.comparingLong(each -> each.number))
+                .orElse(null);
+    }
+
+    /** The first one, unless that waits for its token: then all with that token are passed over. */
+    private @Nullable Waiting nextOfApplication() {
+        Set<BearerToken> passedOver = new HashSet<>();
+        for (Waiting each : ofApplication) {
+            if (!passedOver.contains(each.claim.token())) {
+                if (isAdmitted(each)) {
+                    return each;
+                } else if (!each.claim.isTokenPending()) {
+                    return null;
+                }
+                passedOver.add(each.claim.token());
+            }
+        }
+        return null;
+    }
+
+    private boolean isAdmitted(Waiting write) {
+        return turns.admit(write.claim, lockOf.apply(write.claim.command()));
     }
 
     private void onRefreshed(Waiting first, @Nullable Throwable failure) {
@@ -259,7 +317,7 @@ final class WriteQueue {
             goOn(first, why != null);
         }
         if (why != null) {
-            first.result.completeExceptionally(why);
+            first.claim.result().completeExceptionally(why);
         }
     }
 
@@ -273,7 +331,7 @@ final class WriteQueue {
 
     private void expire(Waiting write) {
         synchronized (this) {
-            if (!waiting.contains(write)) {
+            if (!lineOf(write).contains(write)) {
                 return;
             } else if (write == busy || !write.left().isZero()) {
                 write.timer = threads.later(RECHECK_MIN.plus(write.left()), () -> expire(write));
@@ -281,13 +339,16 @@ final class WriteQueue {
             }
             remove(write);
         }
-        write.result.completeExceptionally(notWritten("no leader answered within the deadline"));
+        write.claim
+                .result()
+                .completeExceptionally(
+                        notWritten("no leader answered within the deadline, or an earlier write took that long"));
         advanceLater();
     }
 
     private void remove(Waiting write) {
         busy = busy == write ? null : busy;
-        waitingChars -= waiting.remove(write) ? write.chars : 0;
+        waitingChars -= lineOf(write).remove(write) ? write.chars : 0;
         if (write.timer != null) {
             write.timer.cancel();
         }

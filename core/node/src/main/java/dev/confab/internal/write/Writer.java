@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +87,11 @@ public final class Writer {
     /** Call it before the first write. */
     public void finishBy(Notices last) {
         notices = last;
+    }
+
+    /** See {@link CommandSender#onTokenPending}. */
+    void onTokenPending(Consumer<BearerToken> action) {
+        commandSender.onTokenPending(action);
     }
 
     /** A sync of Confab's own: asks the leader for its revision, in the name of this node, and waits only for the replica. */

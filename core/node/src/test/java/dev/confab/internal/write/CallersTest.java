@@ -94,7 +94,7 @@ final class CallersTest {
 
     @Test
     void shouldNotShowAToken() {
-        assertThat(new Requester("bob", "", TOKEN, namespace -> true).toString())
+        assertThat(new Requester("bob", "", TOKEN, namespace -> true, Requester.Origin.REQUEST).toString())
                 .doesNotContain(TOKEN.text());
     }
 

@@ -189,7 +189,7 @@ final class CheckedWritesTest {
     }
 
     @Test
-    void shouldUnlockTheKeysOfAWaitingWriteThatAnErrorFailed() {
+    void shouldEndTheTurnOfAWaitingWriteThatAnErrorFailed() {
         threads.step(List.of());
         var view = new RecentView(writer, replica, (epoch, now) -> OptionalLong.of(0), System::nanoTime);
         var queue = new WriteQueue(
@@ -198,14 +198,20 @@ final class CheckedWritesTest {
         Command locking = new Command.Update(List.of(), List.of(seal), false);
         Duration deadline = Duration.ofSeconds(20);
         CompletableFuture<Outcome> first = new CompletableFuture<>();
-        var unused = queue.submit(locking, deadline, left -> first);
-        var second = queue.submit(locking, deadline, left -> new CompletableFuture<>() {
-            @Override
-            public CompletableFuture<Outcome> whenComplete(BiConsumer<? super Outcome, ? super Throwable> action) {
-                throw new OutOfMemoryError("Java heap space");
-            }
+        var unused = queue.submit(new Requester("alice", ""), locking, deadline, (left, claim) -> {
+            queue.takeTurn(claim);
+            return first;
         });
-        var third = queue.submit(locking, deadline, left -> first);
+        var second = queue.submit(new Requester("alice", ""), locking, deadline, (left, claim) -> {
+            queue.takeTurn(claim);
+            return new CompletableFuture<>() {
+                @Override
+                public CompletableFuture<Outcome> whenComplete(BiConsumer<? super Outcome, ? super Throwable> action) {
+                    throw new OutOfMemoryError("Java heap space");
+                }
+            };
+        });
+        var third = queue.submit(new Requester("alice", ""), locking, deadline, (left, claim) -> first);
 
         first.completeExceptionally(new IllegalStateException("was started"));
 
