@@ -82,13 +82,15 @@ final class TestWriters implements AutoCloseable {
         final AtomicLong sleptNanos = new AtomicLong();
         final AtomicLong decided = new AtomicLong();
         final CheckedWrites writes;
+        final CommandSender sender;
+        volatile boolean areTokensPending;
         volatile OptionalLong viewAgeNanos = OptionalLong.empty();
         private volatile LongSupplier nanoTime = System::nanoTime;
         private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
         private volatile CompletableFuture<Void> answers = CompletableFuture.completedFuture(null);
 
         private Path(Keyring keyring) {
-            CommandSender sender = new CommandSender(
+            sender = new CommandSender(
                     this::deliver,
                     origins.incrementAndGet(),
                     () -> replica.state().head(),
@@ -114,6 +116,9 @@ final class TestWriters implements AutoCloseable {
         }
 
         private CompletableFuture<List<Answer>> deliver(byte[] items, BearerToken token, Duration atMost) {
+            if (areTokensPending && token.isPresent()) {
+                return CompletableFuture.failedFuture(new TokenPendingException());
+            }
             sent.add(new String(items, ISO_8859_1));
             return gate.thenCompose(open -> ledger.propose(items)).thenCompose(given -> {
                 decided.incrementAndGet();
