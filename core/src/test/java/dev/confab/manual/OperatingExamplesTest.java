@@ -47,7 +47,7 @@ final class OperatingExamplesTest {
 
     private static void label(Confab confab) {
         ConfigMap orders = confab.map("prod/acme/orders");
-        orders.label("release-2026-11").join(); // what this node has now
+        orders.label("release-2026-11").join(); // the present revision
         orders.at("release-2026-11").get("payment.timeout");
     }
 
