@@ -937,7 +937,7 @@ components:
     id: {name: id, in: path, required: true, schema: {type: string}}
     action: {name: action, in: path, required: true, schema: {enum: [pause, resume, advance, promote, abort]}}
     atLeast: {name: atLeast, in: query, schema: {$ref: '#/components/schemas/Position'}, description: 'Waits until this node is that far, to read what another has written.'}
-    timeout: {name: timeout, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: 'For atLeast, If-Match and a write; at most 1m.'}
+    timeout: {name: timeout, in: query, schema: {$ref: '#/components/schemas/Duration'}, description: 'For atLeast, If-Match, a write and the sync before it, each; at most 1m.'}
     wait:
       name: wait
       in: query

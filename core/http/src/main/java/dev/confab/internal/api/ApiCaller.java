@@ -47,6 +47,16 @@ interface ApiCaller {
         return true;
     }
 
+    /** Whether it may write nowhere, whatever the grants say. */
+    default boolean isReadOnly() {
+        return false;
+    }
+
+    /** Whether a change of the grants could give it that right. */
+    default boolean canBeGranted(Right right, String namespace) {
+        return true;
+    }
+
     /** Returns the author of its writes, with the name that the request gives, if any. */
     Author author(Optional<String> name);
 

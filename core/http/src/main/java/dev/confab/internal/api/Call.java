@@ -28,6 +28,7 @@ import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tokens;
 import dev.confab.internal.usage.KnownClient;
 import dev.confab.model.IndeterminateWriteException;
+import dev.confab.model.NoQuorumException;
 import dev.confab.model.Token;
 import dev.confab.rollout.RolloutStatus;
 import java.nio.ByteBuffer;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,6 +78,7 @@ final class Call {
     private final Optional<Masks> masks;
     private State state = State.EMPTY;
     private Token position = Token.NOWHERE;
+    private boolean isSynced;
     private long takenBytes;
     private byte[] body = new byte[0];
 
@@ -169,9 +172,49 @@ final class Call {
 
     /** Blocks until the replica has all that was committed before. The settings of the node's application do not count. */
     void sync() {
-        node().syncs()
-                .ofReplica(NodeAccess.CONFAB.get().writeDeadline(confab()))
-                .join();
+        node().syncs().ofReplica(writeDeadline()).join();
+    }
+
+    /**
+     * Before a write is decided by {@link #state}: blocks until that has all that was committed before the request. Does nothing in a read or
+     * a dry run, which must work without a leader, or if it was called before.
+     */
+    void syncForWrite() {
+        if (isSynced || query.isRead()) {
+            return;
+        }
+        if (!trySync(positiveTimeout().orElseGet(this::writeDeadline))) {
+            throw new Problem(
+                    Problem.Type.NO_QUORUM,
+                    "nothing was written: this node could not catch up with a leader in time; try again, or ask another node");
+        }
+        isSynced = true;
+    }
+
+    /** Syncs and refreshes. Returns false if that takes longer than this, or than the request's timeout. */
+    boolean trySync(Duration atMost) {
+        Duration deadline =
+                positiveTimeout().filter(time -> time.compareTo(atMost) < 0).orElse(atMost);
+        boolean isReached = true;
+        try {
+            node().syncs().ofReplica(deadline).join();
+        } catch (CompletionException e) {
+            Throwable cause = Failures.unwrap(e);
+            if (!(cause instanceof NoQuorumException || cause instanceof IndeterminateWriteException)) {
+                throw e;
+            }
+            isReached = false;
+        }
+        refresh();
+        return isReached;
+    }
+
+    private Optional<Duration> positiveTimeout() {
+        return timeout.filter(time -> !time.isZero());
+    }
+
+    private Duration writeDeadline() {
+        return NodeAccess.CONFAB.get().writeDeadline(confab());
     }
 
     /** Returns a future that completes when this node has reached that position. */
@@ -255,8 +298,18 @@ final class Call {
                 || rollout.namespaces().stream().allMatch(this::mayRead);
     }
 
+    /** Returns why the caller lacks that right. A write syncs before it is denied, since this node may lack a new grant. */
+    Optional<Problem> denial(Right right, String namespace) {
+        Optional<Problem> denial = caller.denial(state, right, namespace);
+        if (denial.isEmpty() || query.isRead() || !caller.canBeGranted(right, namespace)) {
+            return denial;
+        }
+        syncForWrite();
+        return caller.denial(state, right, namespace);
+    }
+
     String requireReadable(String namespace) {
-        Optional<Problem> denial = caller.denial(state, Right.READ, namespace(namespace));
+        Optional<Problem> denial = denial(Right.READ, namespace(namespace));
         if (denial.isPresent()) {
             throw denial.get();
         }

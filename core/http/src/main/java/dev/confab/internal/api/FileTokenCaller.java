@@ -48,6 +48,16 @@ record FileTokenCaller(Confab confab, Node node, List<TokenFile> atArrival, Supp
     }
 
     @Override
+    public boolean isReadOnly() {
+        return rights().stream().noneMatch(token -> token.right().includes(Right.WRITE));
+    }
+
+    @Override
+    public boolean canBeGranted(Right right, String namespace) {
+        return rights().stream().anyMatch(token -> token.allows(right, namespace));
+    }
+
+    @Override
     public List<Grant> grants(State state) {
         return rights().stream()
                 .filter(token -> token.reach() == Reach.BELOW)

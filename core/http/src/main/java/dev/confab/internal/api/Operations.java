@@ -158,6 +158,9 @@ final class Operations {
 
     private CompletableFuture<Response> run(Route route, Call call) {
         call.refresh();
+        if (route.syncsFirst() && !call.caller().isReadOnly()) {
+            call.syncForWrite();
+        }
         Duration time = route.kind() == Route.Kind.MEMORY
                 ? call.query().duration("wait", Waits.TIME_MAX).orElse(Duration.ZERO)
                 : Duration.ZERO;

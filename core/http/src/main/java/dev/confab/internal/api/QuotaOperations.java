@@ -46,8 +46,6 @@ final class QuotaOperations {
         String prefix = call.query().part("namespace");
         Write write = Write.byAdministrator(call, Quotas.above(prefix));
         Map<String, Long> given = call.body(QuotaBody.class).max();
-        call.sync();
-        call.refresh();
         Quota quota = call.state().census().quotas().getOrDefault(prefix, Quota.standard());
         for (Map.Entry<String, Long> max : given.entrySet()) {
             quota = quota.with(Query.choice("a bound", max.getKey(), Resource.class), max.getValue());

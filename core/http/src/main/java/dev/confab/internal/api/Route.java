@@ -11,12 +11,14 @@ import java.util.stream.Stream;
  *
  * @param path as in OpenAPI. A namespace and the id of a pending change may have slashes, plain or escaped
  * @param parameters those of its query, besides the ones that every route has
+ * @param syncsFirst whether a write waits until this node has all that was committed; a dry run never does
  */
 record Route(
         String method,
         String path,
         List<String> parameters,
         Route.Kind kind,
+        boolean syncsFirst,
         Function<Call, Poll> handler,
         Pattern pattern) {
     /** How an operation is run. */
@@ -52,13 +54,19 @@ record Route(
     }
 
     /**
-     * Returns a route that answers with JSON.
+     * Returns a route that answers with JSON. If it writes, it syncs first, so its handler may decide by this node's state.
      *
      * @param line the method and the path
      * @param parameters their names, with blanks between them; a write also gets {@code because} and {@code as}
      */
     static Route json(String line, String parameters, Kind kind, Function<Call, Record> handler) {
         return of(line, parameters, kind, call -> isLast -> call.ok(handler.apply(call)));
+    }
+
+    /** As {@link #json}, for a write that needs no sync: the voters decide it, or the library reads what it needs after a sync of its own. */
+    static Route direct(String line, String parameters, Kind kind, Function<Call, Record> handler) {
+        Route route = json(line, parameters, kind, handler);
+        return new Route(route.method, route.path, route.parameters, kind, false, route.handler, route.pattern);
     }
 
     /** As {@link #json}, for an answer that changes only with the node's position, which is its ETag. */
@@ -83,6 +91,6 @@ record Route(
         List<String> names = Stream.concat(Stream.of(all.split(" ", -1)), outOfPath)
                 .filter(name -> !name.isEmpty())
                 .toList();
-        return new Route(parts[0], parts[1], names, kind, handler, Pattern.compile(regex));
+        return new Route(parts[0], parts[1], names, kind, !isRead(parts[0], kind), handler, Pattern.compile(regex));
     }
 }

@@ -43,7 +43,7 @@ final class SchemaOperations {
         String namespace = call.query().part("namespace");
         RulesBody body = call.body(RulesBody.class);
         Write write = new Write(call).requireRight(Right.SCHEMA, namespace);
-        long revision = Conditions.of(call).revision().orElseGet(() -> synced(call));
+        long revision = Conditions.of(call).revision().orElse(call.state().revision());
         Rule[] wanted = wanted(
                 isReplacing ? List.of() : call.state().schemaOf(namespace).rules(), body.rules());
         boolean isForced = call.query().is("force");
@@ -66,7 +66,7 @@ final class SchemaOperations {
         String key = NameRules.requireKey(call.query().require("key"));
         String text = call.body(DescriptionBody.class).text();
         Write write = new Write(call).requireRight(Right.SCHEMA, namespace);
-        long revision = Conditions.of(call).revision().orElseGet(() -> synced(call));
+        long revision = Conditions.of(call).revision().orElse(call.state().revision());
         Schema present = call.state().schemaOf(namespace);
         Rule[] wanted = wanted(present.rules(), described(present, key, text));
         ConfigSchema schema =
@@ -101,15 +101,6 @@ final class SchemaOperations {
         rules.forEach((target, text) ->
                 texts.put(target, text == null ? null : Rule.parse(target, text).text()));
         return texts;
-    }
-
-    /** The rules to keep are read from this node, so it must have all that the client has written before. */
-    private static long synced(Call call) {
-        if (!call.query().is("dryRun")) {
-            call.sync();
-            call.refresh();
-        }
-        return call.state().revision();
     }
 
     private static Rule[] wanted(List<Rule> kept, Map<String, @Nullable String> changes) {

@@ -39,7 +39,7 @@ final class Transactions {
         if (namespace.lastIndexOf('[') > namespace.lastIndexOf(']')
                 && key.contains("]")
                 && call.query().find("keyName").isEmpty()
-                && call.state().namespace(namespace).revision() == 0) {
+                && isUnknown(call, namespace)) {
             throw new IllegalArgumentException(
                     "the path has a slash between brackets, as if a proxy had decoded the %2F of a key; nothing was written. Write /v1/keys/NAMESPACE/-?keyName=KEY");
         }
@@ -48,6 +48,13 @@ final class Transactions {
                 .version(namespace, key)
                 .ifPresent(version -> transaction.ifVersion(namespace, key, version));
         return write.run(transaction::dryRun, transaction::commit);
+    }
+
+    private static boolean isUnknown(Call call, String namespace) {
+        if (call.state().namespace(namespace).revision() == 0) {
+            call.syncForWrite();
+        }
+        return call.state().namespace(namespace).revision() == 0;
     }
 
     static Record commit(Call call) {
@@ -64,6 +71,7 @@ final class Transactions {
                 throw new IllegalArgumentException("an order cannot be scheduled; write it before the values");
             }
             write.requireRight(Right.WRITE, namespace);
+            call.syncForWrite(); // an order that this node has already is not sent
             AuthorAccess.AUTHOR.get().arrange(transaction, namespace, keys);
         });
         Conditions.of(call)

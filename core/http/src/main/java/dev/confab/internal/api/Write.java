@@ -78,7 +78,7 @@ final class Write {
         if (isDryRun) {
             call.requireReadable(namespace);
         }
-        Optional<Problem> missing = call.caller().denial(call.state(), right, namespace);
+        Optional<Problem> missing = call.denial(right, namespace);
         if (missing.isPresent()
                 && !isDryRun
                 && !(call.mayReadBelow(namespace) && call.caller().isKnownToVoters())) {
@@ -130,8 +130,7 @@ final class Write {
                     "the list of changed namespaces and schemas",
                     "split it, as with confab plan --in");
         } else if (named.size() > max) {
-            call.sync();
-            call.refresh();
+            call.syncForWrite();
         }
         requireUnchanged(named, revision);
         return (named.size() > max ? changed : named)
