@@ -947,7 +947,7 @@ components:
     layer: {name: layer, in: query, schema: {$ref: '#/components/schemas/Texts'}, description: 'All layers, highest first, as in confab.layers. Default: the namespace, its parents and global. Needs a node of 0.8.0.'}
     without: {name: without, in: query, schema: {$ref: '#/components/schemas/Texts'}, description: Lower layers to leave out.}
     last: {name: last, in: query, schema: {type: integer, minimum: 1, maximum: 1000, default: 20}, description: How many commits at most.}
-    upTo: {name: upTo, in: query, schema: {$ref: '#/components/schemas/Revision'}, description: 'The newest revision, such as the next of the previous page.'}
+    upTo: {name: upTo, in: query, schema: {$ref: '#/components/schemas/Revision'}, description: 'The newest revision, such as the next of the previous page. A node that lacks it first tries to catch up, for at most 2s.'}
     pageBytes: {name: pageBytes, in: query, schema: {type: integer, minimum: 0}, description: 'Ends the page after about so many bytes, but never within an item.'}
     masked: {name: masked, in: query, schema: {type: boolean}, description: 'Answers with <hidden> for what looks like a secret and <sealed> for ciphertext, and searches in neither.'}
     reveal: {name: reveal, in: query, schema: {type: string}, description: A key that masked does not hide.}

@@ -36,6 +36,7 @@ final class HistoryOperations {
     private HistoryOperations() {}
 
     static Record history(Call call) {
+        HistoryPager.awaitUpTo(call);
         String namespace = call.readableNamespace();
         String key = call.query().find("key").orElse(null);
         List<CommitView> commits = new ArrayList<>();
@@ -83,6 +84,7 @@ final class HistoryOperations {
 
     /** The commits of all namespaces, each with the changes that the caller may read. Those without any are left out. */
     static Record audit(Call call) {
+        HistoryPager.awaitUpTo(call);
         boolean readsAll = call.mayRead(Grant.EVERYTHING);
         List<AuditedCommit> commits = new ArrayList<>();
         Set<HistoryRange> holes = new LinkedHashSet<>();

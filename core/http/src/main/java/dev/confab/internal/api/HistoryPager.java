@@ -3,6 +3,7 @@ package dev.confab.internal.api;
 import dev.confab.history.HistoryRange;
 import dev.confab.internal.api.message.HistoryMessages.Beginning;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
+import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
@@ -14,6 +15,9 @@ final class HistoryPager {
 
     /** How many commits one request looks through for those that the caller may read. */
     static final int SCANNED_MAX = 5_000;
+
+    /** How long a page waits for commits that this node lacks. */
+    static final Duration WAIT_MAX = Duration.ofSeconds(2);
 
     private static final int PIECE_COMMITS = 50;
     private static final int PIECE_BYTES = 256 * 1024;
@@ -42,6 +46,16 @@ final class HistoryPager {
                 Math.min(call.state().revision(), call.query().number("upTo").orElse(Long.MAX_VALUE)));
         if (commitsLeft < 1 || commitsLeft > 1_000) {
             throw new IllegalArgumentException("last must be 1 to 1000, was " + commitsLeft);
+        }
+    }
+
+    /**
+     * Catches up if {@code upTo} is beyond this node's revision, since another node may have given the previous page. It syncs instead of
+     * waiting for that revision, because scripts give a huge one for the newest commits.
+     */
+    static void awaitUpTo(Call call) {
+        if (call.query().number("upTo").orElse(0L) > call.state().revision()) {
+            call.trySync(WAIT_MAX);
         }
     }
 

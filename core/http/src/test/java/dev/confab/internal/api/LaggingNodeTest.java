@@ -330,6 +330,39 @@ class LaggingNodeTest {
                 .is("200");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"GET history/NS", "GET history"})
+    void shouldSkipNoCommitInAPageThatAnotherNodeAnnounced(String route) {
+        long next = put("second");
+        put("third");
+
+        Answer page = sendWhileBehind(route + "?last=1&upTo=" + next);
+
+        assertThat(page.json().objects("commits").get(0).number("revision")).isEqualTo(next);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "&timeout=0s"})
+    void shouldGiveThePageThatItHasWithoutALeader(String timeout) {
+        Answer page = sendWhileCutOff(admin, "GET history/NS?upTo=999999999" + timeout);
+
+        assertThat(page.json().objects("commits")).hasSize(1);
+    }
+
+    @Test
+    void shouldNotWaitForAHugeUpToOnAHealthyNode() {
+        link.release();
+        int pages = 5;
+        long startNanos = System.nanoTime();
+
+        for (int i = 0; i < pages; i++) {
+            admin.send("GET history/" + namespace + "?upTo=999999999").is("200");
+        }
+
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+                .isLessThan(Duration.ofSeconds(2).multipliedBy(pages));
+    }
+
     /** After a sync, which cannot end here, they would not be sent. */
     @ParameterizedTest
     @ValueSource(
