@@ -14,6 +14,12 @@ abstract class AdminCommand extends MemberCommand {
         return true;
     }
 
+    /** It reads nothing. */
+    @Override
+    protected final boolean needsSync() {
+        return false;
+    }
+
     @Override
     protected final Report run(ClusterClient cluster) {
         return Report.done("done\n", change(cluster.member().orElseThrow().author()));

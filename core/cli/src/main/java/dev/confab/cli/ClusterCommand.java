@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** A command that asks the cluster or changes it, through a URL or as a member that joins and leaves. Used once. */
 public abstract class ClusterCommand extends ProgramCommand {
@@ -21,6 +22,16 @@ public abstract class ClusterCommand extends ProgramCommand {
      */
     protected boolean isWriting() {
         return spec().findOption(WriteOptions.REASON) != null;
+    }
+
+    /** Whether what it reads may decide what it writes, so that it must not read an old copy. A dry run works without a leader. */
+    protected boolean needsSync() {
+        return isWriting() && !isSet("--dry-run") && !isSet("--preview");
+    }
+
+    private boolean isSet(String flag) {
+        OptionSpec option = spec().findOption(flag);
+        return option != null && Boolean.TRUE.equals(option.getValue());
     }
 
     /** Whether a member's node gets the keys of {@code --key-file}. */
@@ -44,6 +55,9 @@ public abstract class ClusterCommand extends ProgramCommand {
         prepare();
         return program().use(url(), isWriting(), isDecrypting(), cluster -> {
             requireSupport(cluster);
+            if (needsSync()) {
+                cluster.syncOnce();
+            }
             namespaces().stream()
                     .filter(cluster::isUnknown)
                     .forEach(namespace -> program().warn(unknown(namespace)));

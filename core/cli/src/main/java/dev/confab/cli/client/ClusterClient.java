@@ -59,6 +59,7 @@ public final class ClusterClient implements ClusterReader {
     private final Endpoint endpoint;
     private final ConfabCommand program;
     private @Nullable Map<String, PublicSealKey> seals;
+    private boolean isSynced;
     private boolean hasSaidThatKeysNeedAMember;
 
     /**
@@ -159,6 +160,23 @@ public final class ClusterClient implements ClusterReader {
     /** Waits until the node has all that was committed; throws a {@link Problem} without a leader. */
     public void sync() {
         send(ApiRequest.get("head").with("sync", true), HeadView.class);
+        isSynced = true;
+    }
+
+    /** Syncs unless this client has done so. A node gives up after its own write deadline, so it is asked again until the command's timeout. */
+    public void syncOnce() {
+        long untilNanos = System.nanoTime() + program.timeout().toNanos();
+        while (!isSynced) {
+            try {
+                sync();
+            } catch (Problem e) {
+                if (e.type() != Problem.Type.NO_QUORUM && e.type() != Problem.Type.OUTCOME_UNKNOWN) {
+                    throw e;
+                } else if (System.nanoTime() - untilNanos >= 0) {
+                    throw new Problem(Problem.Type.NO_QUORUM, "nothing was written: no leader answered in time");
+                }
+            }
+        }
     }
 
     public List<RolloutView> rollouts() {

@@ -37,6 +37,12 @@ public final class PutCommand extends ValueCommand {
             description = "Double the $ of each $${name}, so that readers take it for text and not for a placeholder.")
     private boolean isEscaping;
 
+    /** The voters decide it. */
+    @Override
+    protected boolean needsSync() {
+        return false;
+    }
+
     @Override
     protected Report run(ClusterClient cluster) {
         String typed = text(cluster, key, value);
