@@ -258,7 +258,10 @@ public final class CheckedWrites {
             }
             NodeChecks.Look look = checks.look(state, cause, command, encryption, looks);
             encryption.spend(nanoTime.getAsLong() - begunNanos);
-            if (!look.isPassed() || changesChecks(command) || dependsOnValues(look.command())) {
+            if (!look.isPassed()
+                    || changesChecks(command)
+                    || dependsOnValues(look.command())
+                    || NodeChecks.hasUncheckedValue(state, look.command())) {
                 queue.takeTurn(claim);
             }
             if (look.isPassed()) {

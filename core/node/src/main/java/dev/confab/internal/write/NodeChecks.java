@@ -133,6 +133,28 @@ public final class NodeChecks {
                 Command.Checked.unwrapped(command), both(looks, guards), Command.Checked.isForced(command));
     }
 
+    /**
+     * Whether the command has a value for a key whose rules are left to this node, without saying that they were checked. That is so if it
+     * would not change the key in that state. If it does change it in the voters' state, they send it back.
+     */
+    static boolean hasUncheckedValue(State state, Command sent) {
+        if (!(sent instanceof Command.Checked checked)) {
+            return false;
+        }
+        List<String> guarded =
+                checked.looks().stream().map(Condition::namespace).toList();
+        return Edits.of(checked, state).entrySet().stream()
+                .filter(edits -> !guarded.contains(SystemNamespaces.schema(edits.getKey())))
+                .anyMatch(edits -> hasValueLeftToNode(state.schemaOf(edits.getKey()), edits.getValue()));
+    }
+
+    private static boolean hasValueLeftToNode(Schema schema, SortedMap<String, @Nullable String> values) {
+        return schema.isLeftToNode()
+                && values.keySet().stream()
+                        .anyMatch(key -> values.get(key) != null
+                                && !schema.leftToNodeFor(key, Spellings.ALL).isEmpty());
+    }
+
     static List<Condition> both(List<Condition> first, List<Condition> second) {
         return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
