@@ -40,6 +40,7 @@ public final class Main {
         all.put("read", new Reads());
         all.put("setting", new SettingReads());
         all.put("listeners", new ListenerDelays());
+        all.put("writes", new WriteCosts());
         all.put("subject", new SubjectReads());
         all.put("flags", new FlagReads());
         all.put("heap", new EntryHeap());

@@ -49,6 +49,11 @@ final class SmokeTest {
     }
 
     @Test
+    void shouldMeasureWrites() {
+        assertThat(new WriteCosts().run(TINY)).hasSize(6).allSatisfy(SmokeTest::hasFigures);
+    }
+
+    @Test
     void shouldMeasureReadsOfAHistory() throws Exception {
         assertThat(new HistoryReads().run(TINY)).hasSize(6).allSatisfy(SmokeTest::hasFigures);
     }
