@@ -72,8 +72,10 @@ final class Labels {
     /** Adds a label for the revision that this node has once it is up to date. */
     CompletableFuture<Outcome> addPresent(String name, WriteContext context) {
         requireName(name);
-        requireRoom();
-        Supplier<Command> command = () -> put(name, Condition.ABSENT, state().revision());
+        Supplier<Command> command = () -> {
+            requireRoom();
+            return put(name, Condition.ABSENT, state().revision());
+        };
         return context.commitAfterSync(command.get(), command);
     }
 

@@ -29,7 +29,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -207,26 +206,29 @@ public final class Rollback {
         Map<String, Long> target = target();
         List<RollbackPart> read = readParts(target);
         Rollback asked = copy();
+        // Without ifRevision, a conflict means that another node has changed the order since the sync.
         return context.commitInTurn(
                 command(read),
-                turn -> turn.sync().thenComposeAsync(done -> asked.write(turn, target, read), pastReads()));
+                turn -> turn.sync()
+                        .thenCompose(done -> turn.repeat(
+                                "the order of the keys",
+                                attempt -> turn.readPast(() -> asked.draft(target, read))
+                                        .thenCompose(draft -> draft.write(turn)),
+                                conflict -> asked.unchangedSince < 0)));
     }
 
-    /** On a node that is up to date. Only the order can be newer than that, and without {@link #ifRevision} it is read again then. */
-    private CompletableFuture<Outcome> write(Turn turn, Map<String, Long> earlierTarget, List<RollbackPart> read) {
+    private record Draft(Command command, List<String> warnings) {
+
+        CompletableFuture<Outcome> write(Turn turn) {
+            return turn.write(command).thenApply(outcome -> warned(outcome, warnings));
+        }
+    }
+
+    /** Reads the past again only if the target has moved. */
+    private Draft draft(Map<String, Long> earlierTarget, List<RollbackPart> read) {
         Map<String, Long> target = target();
         List<RollbackPart> all = target.equals(earlierTarget) ? read : readParts(target);
-        List<String> warnings = warnings(all);
-        return turn.repeat(
-                        "the order of the keys",
-                        attempt -> CompletableFuture.supplyAsync(() -> command(all), pastReads())
-                                .thenCompose(turn::write),
-                        conflict -> unchangedSince < 0)
-                .thenApply(outcome -> warned(outcome, warnings));
-    }
-
-    private Executor pastReads() {
-        return node.threads().pastReads();
+        return new Draft(command(all), warnings(all));
     }
 
     /** The caller may go on changing this one. */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param credential null if the node's certificate counts
  * @param keyring the private keys that its writes may use
- * @param origin the dry runs of a request do not check the grants of the node's certificate
+ * @param origin decides whose turns its writes wait for. Only the application's dry runs check the grants of the node's certificate
  * @param mayRead the namespaces that the warnings of its writes may name
  */
 record WriteContext(

@@ -34,6 +34,7 @@ import dev.confab.internal.write.ClientSealing;
 import dev.confab.internal.write.FlagWarnings;
 import dev.confab.internal.write.ParentRules;
 import dev.confab.sealing.PublicSealKey;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -45,6 +46,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -55,6 +57,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterClient implements ClusterReader {
     /** The size of the pages in which long lists are read. */
     public static final int PAGE_BYTES = 1 << 20;
+
+    private static final Duration SYNC_PAUSE = Duration.ofMillis(100);
 
     private final Endpoint endpoint;
     private final ConfabCommand program;
@@ -175,6 +179,7 @@ public final class ClusterClient implements ClusterReader {
                 } else if (System.nanoTime() - untilNanos >= 0) {
                     throw new Problem(Problem.Type.NO_QUORUM, "nothing was written: no leader answered in time");
                 }
+                LockSupport.parkNanos(SYNC_PAUSE.toNanos()); // a node that is short of memory refuses at once
             }
         }
     }

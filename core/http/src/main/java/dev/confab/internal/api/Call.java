@@ -304,7 +304,7 @@ final class Call {
         if (denial.isEmpty() || query.isRead() || !caller.canBeGranted(right, namespace)) {
             return denial;
         }
-        syncForWrite();
+        isSynced = isSynced || trySync(writeDeadline()); // without a leader, the denial stands
         return caller.denial(state, right, namespace);
     }
 

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * WriteQueue}; any other is on the thread for checks. Thread-safe.
  *
  * <p>What this node sees may be old. So it refuses nothing by itself before the leader has told it how far all others are. A write
- * that other values can make go again takes a turn, so that later writes wait for it.
+ * that may have to be sent again after a change of values takes a turn, so that later writes wait for it.
  */
 public final class CheckedWrites {
 
@@ -53,6 +53,7 @@ public final class CheckedWrites {
     private final NodeChecks checks;
     private final RecentView view;
     private final WriteQueue queue;
+    private final NodeThreads threads;
     private final Executor later;
     private final Vitals vitals;
     private final LongSupplier nanoTime;
@@ -72,10 +73,11 @@ public final class CheckedWrites {
         this.view = view;
         this.queue = new WriteQueue(
                 view, command -> KeyLock.of(command, replica.state(), checks.keyring()), threads, nanoTime);
+        this.threads = threads;
         this.later = threads.checks();
         this.vitals = threads.supervisor().watch("the checks of writes");
         this.nanoTime = nanoTime;
-        writer.onTokenPending(queue::onTokenPending);
+        writer.observeSending(queue);
     }
 
     /** As {@link Writer#write}; it fails with an {@link InvalidValueException} where values break rules. */
@@ -119,9 +121,9 @@ public final class CheckedWrites {
             queue.takeTurn(claim);
             Turn.Steps steps = new Turn.Steps(
                     (command, time) -> call.send(command, time, claim),
-                    view::refresh,
+                    time -> view.refresh(by, time),
                     () -> queue.onAnswered(claim),
-                    later);
+                    threads);
             return work.apply(new Turn(steps, left, () -> nanoTime.getAsLong() - encryption.spentNanos()));
         };
         return totals.counted(submit(by, asOfNow, deadline, start), nanoTime);

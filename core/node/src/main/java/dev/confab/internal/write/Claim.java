@@ -17,7 +17,6 @@ final class Claim {
     private final Command command;
     private final CompletableFuture<Outcome> result = new CompletableFuture<>();
     private @Nullable Subjects subjects; // made on first use: most writes never meet a turn
-    private boolean isTokenPending;
 
     /** The namespaces whose values, rules or labels a command writes, and the prefixes that it seals. */
     private record Subjects(Set<String> namespaces, Set<String> sealed) {
@@ -64,20 +63,8 @@ final class Claim {
         return by.origin() == Requester.Origin.APPLICATION;
     }
 
-    /** Whether the leader waits for the keys of its token's provider. */
-    boolean isTokenPending() {
-        return isTokenPending;
-    }
-
-    void setTokenPending(boolean isPending) {
-        isTokenPending = isPending;
-    }
-
     /** Whether that write must wait for this one's turn. Only the application's writes have an order among each other. */
     boolean holdsUp(Claim later) {
-        if (isTokenPending && !token().equals(later.token())) {
-            return false;
-        }
         return (isOfApplication() && later.isOfApplication()) || subjects().includeAnyOf(later.subjects());
     }
 

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries a node's commands to the leader, whoever that is: those that wait while one batch is under way travel together as
  * the next (group commit). One batch is under way at a time, so a node's commands are carried out in the order in which they
- * were given, except that commands without a token may overtake those whose token is still being verified. A batch that is lost is sent again, the same to the letter, until the deadline of each command. A deadline does not run while
+ * were given, except that others may overtake those whose token is still being verified. A batch that is lost is sent again, the same to the letter, until the deadline of each command. A deadline does not run while
  * the leader answers commands that came before: a burst is slowed down, and does not fail. Thread-safe; stepped by {@link #onTick}.
  */
 public final class CommandSender implements Steppable {
@@ -64,7 +63,7 @@ public final class CommandSender implements Steppable {
     private long warnedNanos; // when the log last said that commands wait for long
     private long attemptNanos = ATTEMPT_MAX.toNanos(); // how long the next attempt may take
     private @Nullable Flight flight;
-    private volatile Consumer<BearerToken> pendingTokens = token -> {};
+    private volatile Observer observer = new Observer() {};
     private boolean isPaused;
     private boolean isClosed;
 
@@ -90,9 +89,18 @@ public final class CommandSender implements Steppable {
         this.warnedNanos = answeredNanos - WARNING_PAUSE_NANOS;
     }
 
-    /** Tells that action, with no lock held, of each token that the leader could not verify yet. */
-    void onTokenPending(Consumer<BearerToken> action) {
-        pendingTokens = action;
+    /** Is notified, with no lock held, of what happens to commands before their answers. */
+    interface Observer {
+
+        /** The leader cannot verify that token yet. */
+        default void onTokenPending(BearerToken token) {}
+
+        /** The leader has taken a part of a large command. */
+        default void onPartStored() {}
+    }
+
+    void observe(Observer newObserver) {
+        observer = newObserver;
     }
 
     /**
@@ -245,7 +253,9 @@ public final class CommandSender implements Steppable {
                 answers != null && answers.size() == returned.batch().size();
         Throwable cause = failure == null ? null : Failures.unwrap(failure);
         if (cause instanceof TokenPendingException) {
-            pendingTokens.accept(returned.batch().get(0).token());
+            observer.onTokenPending(returned.batch().get(0).token());
+        } else if (hasAnswers && answers.get(0).decision() instanceof Decision.PartStored) {
+            observer.onPartStored();
         }
         List<Runnable> completions = new ArrayList<>();
         synchronized (this) {
@@ -274,7 +284,7 @@ public final class CommandSender implements Steppable {
         takeBack(returned, !isSurelyNotTaken);
         returned.batch().forEach(pendingCommand -> pendingCommand.lastFailure(cause));
         if (isTokenPending) {
-            waiting.putTokensLast();
+            waiting.putLast(returned.batch().get(0).token());
         }
     }
 

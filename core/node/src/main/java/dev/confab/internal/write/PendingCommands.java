@@ -62,12 +62,12 @@ final class PendingCommands {
         return Optional.ofNullable(pendingCommands.peekFirst()).filter(first -> first.isSlow(nowNanos));
     }
 
-    /** Lets the commands without a token go first; within each kind the order stays. */
-    void putTokensLast() {
+    /** Lets all other commands go before those with that token, which keep their order. */
+    void putLast(BearerToken token) {
         List<PendingCommand> withToken = pendingCommands.stream()
-                .filter(each -> each.token().isPresent())
+                .filter(each -> each.token().equals(token))
                 .toList();
-        pendingCommands.removeIf(each -> each.token().isPresent());
+        pendingCommands.removeIf(each -> each.token().equals(token));
         pendingCommands.addAll(withToken);
     }
 

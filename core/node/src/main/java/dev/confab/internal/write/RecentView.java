@@ -56,8 +56,13 @@ public final class RecentView {
 
     /** Asks the leader how far it is, and waits until the replica is there. The future fails as that of a write that was not made. */
     CompletableFuture<Void> refresh(Duration deadline) {
+        return refresh(new Requester(replica.node().name(), ""), deadline);
+    }
+
+    /** As the other, behind the earlier writes with that caller's token. */
+    CompletableFuture<Void> refresh(Requester by, Duration deadline) {
         long askedNanos = nanoTime.getAsLong(); // the answer may wait in a buffer while the machine sleeps
-        return writer.sync(deadline).handle((outcome, failure) -> {
+        return writer.sync(by, deadline).handle((outcome, failure) -> {
             if (failure instanceof IndeterminateWriteException) {
                 throw new NoQuorumException(
                         "nothing was written: no leader answered within the deadline; try again, and see confab status or status().problem() if this lasts",

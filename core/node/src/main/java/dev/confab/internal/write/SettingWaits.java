@@ -97,7 +97,8 @@ public final class SettingWaits {
                 command,
                 (namespace, key, value) ->
                         keys.computeIfAbsent(namespace, any -> new HashSet<>()).add(key));
-        Edits.assignments(command).stream()
+        Edits.assignments(command)
+                .stream() // one without values, as of a list without gaps, does not say which keys it means
                 .filter(each ->
                         each.mode() == ImportMode.REPLACE || each.values().isEmpty())
                 .forEach(each -> keys.put(each.namespace(), Set.of()));

@@ -1,16 +1,18 @@
 package dev.confab.internal.write;
 
+import dev.confab.internal.concurrent.SerialExecutor;
+import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.state.Command;
 import dev.confab.model.NoQuorumException;
 import dev.confab.model.Outcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The steps of a write whose command depends on what is stored, while later writes wait for it. This node's copy may be old, so whatever
@@ -32,14 +34,13 @@ public final class Turn {
      *
      * @param write checks and sends a command within a time
      * @param sync catches up within a time
-     * @param onAnswer hears that the leader has answered
-     * @param executor runs later attempts
+     * @param onAnswer is called at each answer of the leader
      */
     record Steps(
             BiFunction<Command, Duration, CompletableFuture<Outcome>> write,
             Function<Duration, CompletableFuture<Void>> sync,
             Runnable onAnswer,
-            Executor executor) {}
+            NodeThreads threads) {}
 
     Turn(Steps steps, Duration deadline, LongSupplier nanoTime) {
         this.steps = steps;
@@ -55,12 +56,27 @@ public final class Turn {
 
     /** Returns a future that completes when the replica has this node's earlier writes and all that was committed. */
     public CompletableFuture<Void> sync() {
-        return steps.sync().apply(left()).thenApplyAsync(this::answered, steps.executor());
+        return steps.sync()
+                .apply(left())
+                .thenApplyAsync(this::answered, steps.threads().checks());
+    }
+
+    /** Runs a read that may block on the disk or the network. Since later writes wait, the future fails at the deadline. */
+    public <T> CompletableFuture<T> readPast(Supplier<T> read) {
+        CompletableFuture<T> result =
+                CompletableFuture.supplyAsync(read, steps.threads().pastReads());
+        SerialExecutor.Timer timer = steps.threads()
+                .later(
+                        left(),
+                        () -> result.completeExceptionally(new NoQuorumException(
+                                "nothing was written: the history could not be read within the deadline; allow more time, or try again",
+                                null)));
+        return result.whenComplete((value, failure) -> timer.cancel());
     }
 
     /**
-     * Makes attempts until one ends otherwise than in a conflict that comes from an old copy. The replica has reached such a conflict
-     * before the next attempt. The future fails with a {@link NoQuorumException} at the deadline, or after {@link #ATTEMPTS_MAX}.
+     * Makes attempts until one ends otherwise than in a conflict that comes from an old copy. Each one waits for the replica to reach its conflict.
+     * The future fails with a {@link NoQuorumException} at the deadline, or after {@link #ATTEMPTS_MAX}.
      *
      * @param subject what the write reads, for that message
      * @param attempt gets its number, from 1
@@ -75,26 +91,30 @@ public final class Turn {
             IntFunction<CompletableFuture<Outcome>> attempt,
             Predicate<Outcome.Conflict> isStale,
             int number) {
-        return attempt.apply(number).thenCompose(outcome -> {
-            if (!(outcome instanceof Outcome.Conflict conflict) || !isStale.test(conflict)) {
-                return CompletableFuture.completedFuture(outcome);
+        Function<Outcome.Conflict, CompletableFuture<Outcome>> afterConflict = conflict -> {
+            if (!isStale.test(conflict)) {
+                return CompletableFuture.completedFuture(conflict);
             } else if (number == ATTEMPTS_MAX || leftNanos() <= 0) {
                 throw new NoQuorumException(
                         "nothing was written: " + subject + " changed each of " + number
                                 + " times that this node read it; try again",
                         null);
             }
-            return CompletableFuture.supplyAsync(() -> repeat(subject, attempt, isStale, number + 1), steps.executor())
-                    .thenCompose(Function.identity());
-        });
+            return repeat(subject, attempt, isStale, number + 1);
+        };
+        return attempt.apply(number)
+                .thenCompose(outcome -> outcome instanceof Outcome.Conflict conflict
+                        ? CompletableFuture.completedFuture(conflict)
+                                .thenComposeAsync(afterConflict, steps.threads().checks())
+                        : CompletableFuture.completedFuture(outcome));
     }
 
-    /** The first answer may have waited behind a burst of earlier writes, so the deadline counts from it. */
+    /** A first answer after the deadline has waited behind a burst of earlier writes, which does not count. */
     private <T> T answered(T answer) {
-        if (!hasAnswer) {
-            hasAnswer = true;
+        if (!hasAnswer && leftNanos() <= 0) {
             sinceNanos = nanoTime.getAsLong();
         }
+        hasAnswer = true;
         steps.onAnswer().run();
         return answer;
     }

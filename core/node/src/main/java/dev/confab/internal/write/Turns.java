@@ -1,6 +1,7 @@
 package dev.confab.internal.write;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -14,12 +15,14 @@ final class Turns {
 
     private final Set<Claim> own = new LinkedHashSet<>();
     private final Map<Claim, KeyLock> sharing = new HashMap<>();
+    private final Set<BearerToken> pendingTokens = new HashSet<>(); // of turns; the leader waits for their providers
     private KeyLock shared = new KeyLock(); // the union of their locks
 
     /** Whether that write may start now. The lock has its sealed keys. */
     boolean admit(Claim write, KeyLock lock) {
         for (Claim holder : own) {
-            if (holder.holdsUp(write)) {
+            if (holder.holdsUp(write)
+                    && (!isTokenPending(holder) || holder.token().equals(write.token()))) {
                 return false;
             }
         }
@@ -51,6 +54,7 @@ final class Turns {
 
     /** Returns whether that write had a turn. */
     boolean onEnd(Claim write) {
+        pendingTokens.remove(write.token());
         KeyLock lock = sharing.remove(write);
         if (lock != null) {
             shared.remove(lock);
@@ -58,8 +62,19 @@ final class Turns {
         return own.remove(write) || lock != null;
     }
 
+    /** From now on, turns with that token hold up only writes with the same. */
     void onTokenPending(BearerToken token) {
-        own.stream().filter(write -> write.token().equals(token)).forEach(write -> write.setTokenPending(true));
+        if (own.stream().anyMatch(write -> write.token().equals(token))) {
+            pendingTokens.add(token);
+        }
+    }
+
+    void onTokenVerified(BearerToken token) {
+        pendingTokens.remove(token);
+    }
+
+    boolean isTokenPending(Claim write) {
+        return pendingTokens.contains(write.token());
     }
 
     /** Ends the turns of writes that an {@code Error} has failed. */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * of their calls; a request of the HTTP API waits behind no other waiting write. Deadlines and limits count as in {@link CommandSender}.
  * Thread-safe.
  */
-final class WriteQueue {
+final class WriteQueue implements CommandSender.Observer {
 
     /** How soon a write is checked again whose deadline could not end yet. */
     private static final Duration RECHECK_MIN = Duration.ofMillis(20);
@@ -128,17 +128,19 @@ final class WriteQueue {
 
     /** The leader has answered a step of that write, so the deadlines behind it begin anew. */
     synchronized void onAnswered(Claim claim) {
-        claim.setTokenPending(false);
+        turns.onTokenVerified(claim.token());
         answeredNanos = claim.isOfApplication() ? clock.nanos() : answeredNanos;
     }
 
-    /** The leader cannot verify that token yet. Writes with others, or with none, no longer wait for its writes. */
-    synchronized void onTokenPending(BearerToken token) {
+    @Override
+    public synchronized void onTokenPending(BearerToken token) {
         turns.onTokenPending(token);
-        ofApplication.stream()
-                .filter(each -> each.claim.token().equals(token))
-                .forEach(each -> each.claim.setTokenPending(true));
         advanceIfAnyWaits();
+    }
+
+    @Override
+    public synchronized void onPartStored() {
+        answeredNanos = clock.nanos();
     }
 
     /** Fails what waits, and takes no more. */
@@ -193,7 +195,7 @@ final class WriteQueue {
         waitingChars += write.chars;
         write.timer = threads.later(write.deadline, () -> expire(write));
         Claim first = line.iterator().next().claim;
-        if (first.equals(write.claim) || !first.isOfApplication() || first.isTokenPending()) {
+        if (first.equals(write.claim) || !first.isOfApplication() || turns.isTokenPending(first)) {
             advanceLater();
         }
     }
@@ -295,7 +297,7 @@ final class WriteQueue {
             if (!passedOver.contains(each.claim.token())) {
                 if (isAdmitted(each)) {
                     return each;
-                } else if (!each.claim.isTokenPending()) {
+                } else if (!turns.isTokenPending(each.claim)) {
                     return null;
                 }
                 passedOver.add(each.claim.token());

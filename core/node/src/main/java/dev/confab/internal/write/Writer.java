@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -89,9 +88,8 @@ public final class Writer {
         notices = last;
     }
 
-    /** See {@link CommandSender#onTokenPending}. */
-    void onTokenPending(Consumer<BearerToken> action) {
-        commandSender.onTokenPending(action);
+    void observeSending(CommandSender.Observer observer) {
+        commandSender.observe(observer);
     }
 
     /** A sync of Confab's own: asks the leader for its revision, in the name of this node, and waits only for the replica. */

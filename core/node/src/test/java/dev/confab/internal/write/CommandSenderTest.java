@@ -475,7 +475,7 @@ final class CommandSenderTest {
     }
 
     @Test
-    void shouldLetCommandsWithoutATokenPassWhileAnIssuerIsSlow() {
+    void shouldLetOtherCommandsPassATokenWhoseIssuerIsSlow() {
         CompletableFuture<Answer> first = submit("a", ALICE);
         CompletableFuture<Answer> second = submit("b", BOB);
         CompletableFuture<Answer> byCertificate = submit("c");
@@ -484,7 +484,7 @@ final class CommandSenderTest {
         tick(Duration.ofMillis(20));
         carryOutAll();
 
-        assertThat(Stream.of(byCertificate, first, second)
+        assertThat(Stream.of(second, byCertificate, first)
                         .map(put -> put.join().decision().revision()))
                 .isSorted();
     }

@@ -24,6 +24,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -83,7 +84,7 @@ final class TestWriters implements AutoCloseable {
         final AtomicLong decided = new AtomicLong();
         final CheckedWrites writes;
         final CommandSender sender;
-        volatile boolean areTokensPending;
+        volatile Set<BearerToken> pendingTokens = Set.of();
         volatile OptionalLong viewAgeNanos = OptionalLong.empty();
         private volatile LongSupplier nanoTime = System::nanoTime;
         private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
@@ -116,7 +117,7 @@ final class TestWriters implements AutoCloseable {
         }
 
         private CompletableFuture<List<Answer>> deliver(byte[] items, BearerToken token, Duration atMost) {
-            if (areTokensPending && token.isPresent()) {
+            if (pendingTokens.contains(token)) {
                 return CompletableFuture.failedFuture(new TokenPendingException());
             }
             sent.add(new String(items, ISO_8859_1));

@@ -18,6 +18,7 @@ import dev.confab.model.Outcome;
 import dev.confab.testing.TestSealKey;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -91,16 +92,57 @@ final class TurnTest {
     @Test
     void shouldHoldUpOnlyItsOwnTokenWhileThatWaitsForItsProvider() {
         Requester user = requester(new BearerToken("user"), Requester.Origin.APPLICATION);
-        node.areTokensPending = true;
+        node.pendingTokens = Set.of(user.token());
         CompletableFuture<Outcome> turn = inTurn(user, put("a"), held -> held.write(put("a")));
         CompletableFuture<Outcome> ofUser = write(user, "b");
 
         tickUntil(write(APPLICATION, "a")).join();
         tickUntil(write(REQUEST, "a")).join();
+        Requester known = requester(new BearerToken("known"), Requester.Origin.APPLICATION);
+        tickUntil(inTurn(known, put("a"), held -> held.write(put("a")))).join();
 
         assertThat(List.of(turn, ofUser)).noneMatch(CompletableFuture::isDone);
-        node.areTokensPending = false;
+        node.pendingTokens = Set.of();
         assertInOrder(turn, tickUntil(ofUser));
+    }
+
+    @Test
+    void shouldSyncBehindTheWritesOfItsTokenAndHoldUpAllOnceThatIsVerified() {
+        Requester user = requester(new BearerToken("user"), Requester.Origin.APPLICATION);
+        node.pendingTokens = Set.of(user.token());
+        CompletableFuture<Outcome> earlier = write(user, "a");
+        CompletableFuture<Outcome> synced = inTurn(
+                user,
+                put("a"),
+                turn -> turn.sync()
+                        .thenApply(done ->
+                                new Outcome.Unchanged(node.replica.state().revision())));
+        CompletableFuture<Outcome> next = slowTurn(user, "a");
+        tickUntil(write(APPLICATION, "b")).join();
+
+        node.pendingTokens = Set.of();
+
+        assertThat(tickUntil(synced).join().revision())
+                .isEqualTo(tickUntil(earlier).join().revision());
+        CompletableFuture<Outcome> later = write(APPLICATION, "b");
+        write(REQUEST, "c").join();
+        goOn.complete(null);
+        assertInOrder(next, later);
+    }
+
+    @Test
+    void shouldEndATurnWhoseReadOfThePastHangs() {
+        CompletableFuture<Outcome> turn = node.writes.inTurn(
+                APPLICATION,
+                put("a"),
+                Duration.ofMillis(100),
+                node.writes.encryption(),
+                held -> held.readPast(goOn::join).thenCompose(read -> held.write(put("a"))));
+
+        assertThat(write(APPLICATION, "b")).succeedsWithin(LONG);
+
+        assertFails(turn, NoQuorumException.class, "the history could not be read");
+        goOn.complete(null);
     }
 
     @Test
