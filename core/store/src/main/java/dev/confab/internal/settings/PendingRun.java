@@ -112,6 +112,7 @@ final class PendingRun {
     }
 
     /** Completes when this run has ended, however late. Cancel it if nobody waits any more, or a run that hangs would keep it. */
+    @SuppressWarnings("UndefinedEquals") // a waiter is known by its future
     CompletableFuture<Void> whenEnded() {
         if (status == Status.ENDED) { // its waiters may have been notified already
             return SettingBarrier.SHOWN;
