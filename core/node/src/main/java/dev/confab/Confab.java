@@ -594,7 +594,7 @@ public final class Confab implements AutoCloseable {
     /**
      * Waits until this node's maps, settings and flags have what the token's sender read or wrote; pulls what it misses.
      *
-     * @return a future of this node's revision, at once if maps and settings already have it. It fails with {@link
+     * @return a future of the newest revision that they have, at once if they have the token's already. It fails with {@link
      *     dev.confab.model.StaleViewException} where it is not that new in time; with {@link
      *     dev.confab.model.IndeterminateWriteException} where the cluster was recovered since the token was given, for what it
      *     stands for may be lost; with {@link dev.confab.replica.BoundExceededException} where ten thousand wait already; with {@link

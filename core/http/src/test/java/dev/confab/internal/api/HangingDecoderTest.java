@@ -83,8 +83,8 @@ final class HangingDecoderTest {
         CompletableFuture<?> own = hang();
 
         writeAndRequest("beside");
-        node.awaitAtLeast(earlier, PATIENCE).join();
 
+        assertThat(node.awaitAtLeast(earlier, PATIENCE).join()).isEqualTo(earlier.revision());
         assertThat(node.status().rejectedValues()).as("it is not late yet").isEmpty();
         assertThat(own).isNotDone();
         assertThat(host.get()).isEqualTo("none");

@@ -9,6 +9,7 @@ import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.replica.RecentCommit;
+import dev.confab.internal.settings.SettingBarrier;
 import dev.confab.internal.write.ApplicationCalls;
 import dev.confab.model.Token;
 import dev.confab.rollout.HealthCheck;
@@ -105,9 +106,12 @@ public abstract class Instance implements AutoCloseable {
         return reads.showReplica().thenCompose(done -> whenCandidatesTaken());
     }
 
-    /** Completes when settings show that revision of the replica too. On the loop. */
-    protected final CompletableFuture<Void> whenInSettings(long revision) {
-        return whenInMaps().thenCompose(done -> reads.settings().barrier().whenShown(revision));
+    /** Completes when settings show that revision of the replica too, with the newest one that they show. On the loop. */
+    protected final CompletableFuture<Long> whenInSettings(long revision) {
+        SettingBarrier barrier = reads.settings().barrier();
+        return whenInMaps()
+                .thenCompose(done -> barrier.whenShown(revision))
+                .thenApply(shown -> Math.max(revision, barrier.shownRevision()));
     }
 
     /** As {@link #isReady}, which is for Confab's own parts; the application also needs its settings. */

@@ -480,7 +480,11 @@ public final class Node extends Instance {
 
     /** As {@link #awaitAtLeast}, for Confab's own parts: waits for no code of the application. */
     public CompletableFuture<Long> awaitReplica(Token token, Duration atMost) {
-        return writing.tokens.await(token, atMost, revision -> reads.showReplica());
+        return writing.tokens.await(
+                token,
+                atMost,
+                revision ->
+                        reads.showReplica().thenApply(done -> reads.position().revision()));
     }
 
     public Syncs syncs() {

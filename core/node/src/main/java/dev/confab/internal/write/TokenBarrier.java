@@ -60,7 +60,7 @@ public final class TokenBarrier implements ReplicaObserver {
         }
     }
 
-    private record Wait(Token token, LongFunction<CompletableFuture<Void>> shown, CompletableFuture<Long> future) {}
+    private record Wait(Token token, LongFunction<CompletableFuture<Long>> shown, CompletableFuture<Long> future) {}
 
     public TokenBarrier(Replica replica, CatchUp catchUp, NodeThreads threads) {
         this.replica = replica;
@@ -73,11 +73,12 @@ public final class TokenBarrier implements ReplicaObserver {
     /**
      * Waits, and pulls what is missing.
      *
-     * @param shown completes when the caller can read that revision; asked for on the loop once the replica has it, and cancelled at the deadline
+     * @param shown completes with the newest revision that the caller can read, once it can read that one. Asked for on the loop when
+     *     the replica has it, and cancelled at the deadline
      * @return a future of the view's revision, which completes as those of {@link Writer} do
      * @throws IllegalArgumentException where the token is of another cluster
      */
-    public CompletableFuture<Long> await(Token token, Duration atMost, LongFunction<CompletableFuture<Void>> shown) {
+    public CompletableFuture<Long> await(Token token, Duration atMost, LongFunction<CompletableFuture<Long>> shown) {
         Wait wait = new Wait(token, shown, new CompletableFuture<>());
         requireThisCluster(token, replica.state());
         Place place = enter(wait);
@@ -225,11 +226,11 @@ public final class TokenBarrier implements ReplicaObserver {
     }
 
     private void complete(Wait wait, long revision) {
-        CompletableFuture<Void> all = wait.shown.apply(wait.token.revision());
+        CompletableFuture<Long> all = wait.shown.apply(wait.token.revision());
         wait.future.whenComplete((told, failure) -> all.cancel(false)); // at its deadline
-        all.whenComplete((nothing, failure) -> {
+        all.whenComplete((readable, failure) -> {
             if (failure == null) {
-                wait.future.complete(revision);
+                wait.future.complete(Math.min(revision, readable));
             }
         });
     }

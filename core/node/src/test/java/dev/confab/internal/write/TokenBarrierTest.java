@@ -73,10 +73,10 @@ final class TokenBarrierTest {
         return waits.await(token, atMost, this::shown);
     }
 
-    private CompletableFuture<Void> shown(long revision) {
+    private CompletableFuture<Long> shown(long revision) {
         assertThat(Thread.currentThread().getName()).as("between two commits").endsWith("-loop");
         askedFor.add(revision);
-        return shown.get().copy(); // one for each, as it may be cancelled
+        return shown.get().thenApply(done -> replica.state().revision()); // one for each, as it may be cancelled
     }
 
     @AfterEach

@@ -119,6 +119,15 @@ public final class SettingBarrier {
         return all;
     }
 
+    /** The newest revision that each setting shows, unless it is late. */
+    public synchronized long shownRevision() {
+        long shown = stepped.revision();
+        for (PendingRun run : inOrder) {
+            shown = run.isAwaited() ? Math.min(shown, run.from() - 1) : shown;
+        }
+        return shown;
+    }
+
     long readableRevision() {
         return readable.get().revision();
     }
