@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class ReadGuaranteesTest {
 
+    private static final List<Role> SEALED_IN_TURN = List.of(Role.VOTER, Role.FOLLOWER, Role.CLIENT);
+
     @TempDir
     private Path home;
 
@@ -39,7 +41,7 @@ final class ReadGuaranteesTest {
 
     /** The roles take turns at sealed values, which cost the most time. */
     private void check(Role role, long seed) {
-        boolean isSealed = role == Role.values()[Math.floorMod(seed, Role.values().length)];
+        boolean isSealed = role == SEALED_IN_TURN.get(Math.floorMod(seed, SEALED_IN_TURN.size()));
         Failures failures = new Failures("seed " + seed + ", " + role + (isSealed ? ", sealed values" : ""));
         Random random = new Random(new SplittableRandom(seed).nextLong());
         failures.require("the run", () -> run(new Deployment(home, role, isSealed), failures, random));
