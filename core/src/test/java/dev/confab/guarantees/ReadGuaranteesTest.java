@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Crosses the {@link Promises} with the {@link Ways}. Each line of a failure is a cell of that table: seed and node, situation, promise,
  * way. The seed determines the changes but not the thread scheduling, so a run does not repeat exactly.
  */
+@Tag("slow")
 final class ReadGuaranteesTest {
 
     private static final List<Role> SEALED_IN_TURN = List.of(Role.VOTER, Role.FOLLOWER, Role.CLIENT);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * and the audit log with it. The seed determines the calls and faults, but not the threads' timing, so a run does not repeat exactly.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class WriteModelTest {
 
     private static final int BURSTS_WITHOUT_FAULT = 4;
