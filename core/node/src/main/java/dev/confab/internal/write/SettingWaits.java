@@ -60,6 +60,7 @@ public final class SettingWaits {
             CompletableFuture<Outcome> written, Command command, Duration deadline) {
         long deadlineNanos = nanoTime.getAsLong() + deadline.toNanos();
         CompletableFuture<Outcome> told = new CompletableFuture<>();
+        threads.watchdog().watch(told, deadline, Writer::overdue); // an Error can drop any of the steps below
         vitals.whenComplete(written, (outcome, failure) -> {
             if (outcome == null || (outcome instanceof Outcome.Committed committed && !committed.isVisible())) {
                 WriteQueue.complete(told, outcome, failure);
@@ -84,7 +85,6 @@ public final class SettingWaits {
         long leftNanos = deadlineNanos - nanoTime.getAsLong();
         Duration left = leftNanos > 0 ? Duration.ofNanos(leftNanos) : Writer.VIEW_MAX;
         SerialExecutor.Timer timer = threads.later(left, () -> shown.cancel(false));
-        threads.watchdog().watch(told, left, Writer::overdue);
         vitals.whenComplete(shown, (done, failure) -> {
             timer.cancel();
             told.complete(failure == null ? outcome : invisible(outcome));
