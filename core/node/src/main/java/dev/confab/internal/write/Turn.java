@@ -124,7 +124,7 @@ public final class Turn {
     }
 
     private Duration left() {
-        long minNanos = hasAnswer ? CheckedWrites.ATTEMPT_MIN.toNanos() : 0;
+        long minNanos = hasAnswer ? CheckedWrite.ATTEMPT_MIN.toNanos() : 0;
         return Duration.ofNanos(Math.max(minNanos, leftNanos()));
     }
 }
