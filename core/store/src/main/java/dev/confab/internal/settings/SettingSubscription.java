@@ -25,6 +25,8 @@ final class SettingSubscription<T> implements Subscription {
     private SettingValue<T> heard; // confined to the turns
     private volatile @Nullable Told told;
     private volatile boolean isClosed;
+    private volatile boolean isSignalled; // since the value was last taken
+    private volatile CompletableFuture<Void> nextRun = SettingBarrier.SHOWN; // a run is asked for when this completes
     private @Nullable PendingCall<T> held; // guarded by this, as the next two; stays until the listener has returned
     private @Nullable CompletableFuture<Void> nextTold;
     private long toldRevision = -1; // up to which the listener knows the setting
@@ -52,9 +54,18 @@ final class SettingSubscription<T> implements Subscription {
         this.coalescingTask = new CoalescingTask(shared, own, this::deliver, this::failed);
     }
 
-    /** The setting may have another value. */
+    /** The setting may have another value. A run that began at once would mostly find its step unfinished, and need a second hand-off. */
     void signal() {
-        coalescingTask.ask();
+        isSignalled = true;
+        if (nextRun.isDone()) {
+            CompletableFuture<Void> shown = hub.barrier().whenShown();
+            askAfter(shown);
+            nextRun = shown;
+        }
+    }
+
+    private void askAfter(CompletableFuture<Void> shown) {
+        var unused = shown.whenComplete((done, failure) -> coalescingTask.ask());
     }
 
     /** A future that completes when the listener was told of the value that the setting has now. */
@@ -72,7 +83,7 @@ final class SettingSubscription<T> implements Subscription {
 
     /** Whether the listener was told of the value of that revision or a later one, and has returned. Candidates may follow at a revision. */
     synchronized boolean wasTold(long revision) {
-        return (held == null && !coalescingTask.isBusy()) || toldRevision > revision;
+        return (!isSignalled && held == null && !coalescingTask.isBusy()) || toldRevision > revision;
     }
 
     /** What the listener was told last; absent where it was told nothing yet. */
@@ -116,6 +127,7 @@ final class SettingSubscription<T> implements Subscription {
     /** The value is fixed before the wait, or a setting that keeps changing would never be delivered. */
     @SuppressWarnings("ReferenceEquality")
     private PendingCall<T> take() {
+        isSignalled = false;
         CompletableFuture<Void> waiter = takeNextTold();
         long revision = hub.barrier().shownBy(updater.binding());
         SettingValue<T> now = updater.current();
@@ -123,7 +135,7 @@ final class SettingSubscription<T> implements Subscription {
                 ? SettingBarrier.SHOWN
                 : hub.barrier().whenShown();
         if (!shown.isDone()) {
-            var unused = shown.whenComplete((done, failure) -> coalescingTask.ask());
+            askAfter(shown);
         }
         PendingCall<T> call = new PendingCall<>(now, revision, shown, waiter);
         synchronized (this) {
