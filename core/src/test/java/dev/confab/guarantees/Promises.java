@@ -140,7 +140,7 @@ final class Promises {
                 timeline.writer().awaitApplied(revision, 1, PATIENCE).join();
         Adoption ofItsKind = application.confab().isClient() ? adoption.clients() : adoption;
         String node = application.confab().status().node();
-        assertThat(ofItsKind.applied()).as("%s", adoption).anyMatch(name -> name.startsWith(node));
+        assertThat(ofItsKind.applied()).as("%s", ofItsKind).anyMatch(name -> name.startsWith(node));
         return revision;
     }
 

@@ -230,6 +230,25 @@ final class ClientTest {
     }
 
     @Test
+    void shouldReportAChangeThatNoPollHasBrought() throws IOException {
+        try (FaultyBalancer balancer = new FaultyBalancer(1, cluster.address)) {
+            balancer.holdPolls();
+            long first = voter.map("global").put("size", "1").join().revision();
+            Confab client = cluster.start(cluster.client().client(cluster.orders(balancer.address())));
+            await().until(() -> clientsThatApplied(first).contains("orders"));
+
+            long second = voter.map("global").put("size", "2").join().revision();
+            client.awaitListeners(PATIENCE);
+
+            assertThat(clientsThatApplied(second)).containsExactly("orders");
+        }
+    }
+
+    private List<String> clientsThatApplied(long revision) {
+        return voter.awaitApplied(revision, 1, PATIENCE).join().clients().applied();
+    }
+
+    @Test
     void shouldSayHowOldItsViewIsInAnOutage() {
         Duration liveWithin = Duration.ofSeconds(3);
         voter.map("prod").put("a", "1").join();

@@ -27,6 +27,7 @@ final class FaultyBalancer implements AutoCloseable {
     private final Random random;
     private volatile List<String> nodes;
     private volatile double cutShare;
+    private volatile boolean holdsPolls;
 
     FaultyBalancer(long seed, String... nodes) throws IOException {
         this.random = new Random(seed);
@@ -48,6 +49,11 @@ final class FaultyBalancer implements AutoCloseable {
         cutShare = share;
     }
 
+    /** Requests that wait for a change get no answer from now on. */
+    void holdPolls() {
+        holdsPolls = true;
+    }
+
     /** All that the nodes have answered, a character for each byte. */
     List<String> bodies() {
         return bodies;
@@ -58,6 +64,9 @@ final class FaultyBalancer implements AutoCloseable {
     }
 
     private void pass(HttpExchange exchange) throws IOException {
+        if (holdsPolls && exchange.getRequestURI().toString().contains("wait=")) {
+            return;
+        }
         List<String> present = nodes;
         String node = present.get(random.nextInt(present.size()));
         open.incrementAndGet();

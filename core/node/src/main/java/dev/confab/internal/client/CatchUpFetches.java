@@ -17,14 +17,14 @@ final class CatchUpFetches implements CatchUp {
 
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    private final Fetcher fetcher;
+    private final ExtraFetches fetches;
     private final Replica replica;
     private final NodeThreads threads;
     private long wanted;
     private int attempts;
 
-    CatchUpFetches(Fetcher fetcher, Replica replica, NodeThreads threads) {
-        this.fetcher = fetcher;
+    CatchUpFetches(ExtraFetches fetches, Replica replica, NodeThreads threads) {
+        this.fetches = fetches;
         this.replica = replica;
         this.threads = threads;
     }
@@ -40,25 +40,19 @@ final class CatchUpFetches implements CatchUp {
         wanted = Math.max(wanted, revision);
         attempts = 0;
         if (!isUnderWay) {
-            threads.request(this::fetch, Duration.ZERO);
+            fetch(Duration.ZERO);
         }
     }
 
-    private void fetch() {
-        try {
-            fetcher.fetch(Duration.ZERO);
-        } catch (RequestFailure e) {
-            // the polls report it
-        } finally {
-            threads.loop().execute(this::onFetched);
-        }
+    private void fetch(Duration delay) {
+        var unused = fetches.fetch(delay).whenCompleteAsync((done, failure) -> onFetched(), threads.loop());
     }
 
     private void onFetched() {
         if (replica.state().revision() >= wanted || ++attempts >= ATTEMPTS_MAX) {
             wanted = 0;
         } else {
-            threads.request(this::fetch, PAUSE.multipliedBy(1L << (attempts - 1)));
+            fetch(PAUSE.multipliedBy(1L << (attempts - 1)));
         }
     }
 }

@@ -45,6 +45,7 @@ public final class Client extends Instance {
     private final Readiness readiness;
     private final Fetcher fetcher;
     private final Poller poller;
+    private final ExtraFetches extraFetches;
     private final ClientTrials trials;
     private final Reporter reporter;
     private final ClientSettings.Reports reports;
@@ -79,6 +80,7 @@ public final class Client extends Instance {
         this.readiness = new Readiness(name().name(), new PeerRejections(System::nanoTime));
         this.fetcher = new Fetcher(requests, options.liveWithin(), local, threads, file, AgeClock.system());
         this.poller = new Poller(fetcher, threads, options.liveWithin(), new SplittableRandom(), this::afterPoll);
+        this.extraFetches = new ExtraFetches(fetcher, threads, this::afterExtraFetch);
         boolean takesPart = settings.rollouts() == ClientSettings.Rollouts.CANDIDATES;
         this.trials = new ClientTrials(
                 options, reads, threads, file.filter(copy -> takesPart).map(ExcerptFile::trialsPath), System::nanoTime);
@@ -91,7 +93,8 @@ public final class Client extends Instance {
         this.liveness = new Liveness(threads.supervisor(), () -> false, new SplittableRandom(), System::nanoTime);
         this.missingLayers = new MissingLayers(this, local.replica(), new ServedLayers(health));
         this.overrideLog = new OverrideLog(reads, readiness, threads.checks());
-        this.tokens = new TokenBarrier(local.replica(), new CatchUpFetches(fetcher, local.replica(), threads), threads);
+        this.tokens =
+                new TokenBarrier(local.replica(), new CatchUpFetches(extraFetches, local.replica(), threads), threads);
         this.listenerWaits = new ListenerWaits(name().name(), atMost -> fetchNow(), reads);
     }
 
@@ -121,6 +124,7 @@ public final class Client extends Instance {
         }
         readiness.waitsFor(contact::waitsFor);
         threads.step(List.of(health, missingLayers, reads, trials));
+        extraFetches.refreshAfterClockJumps(poller::hasBeenServed);
         poller.start();
         LOG.info("[{}] started as a client of {}, for {}", name(), upstream.url(), String.join(", ", layers));
     }
@@ -136,6 +140,12 @@ public final class Client extends Instance {
         }
     }
 
+    private void afterExtraFetch() {
+        if (reports == ClientSettings.Reports.SENT) {
+            reporter.afterExtraFetch();
+        }
+    }
+
     @Override
     protected CompletableFuture<Void> whenCandidatesTaken() {
         return trials.whenTaken();
@@ -143,24 +153,14 @@ public final class Client extends Instance {
 
     /** Returns the revision of the node that answers, once maps show it. */
     private CompletableFuture<Long> fetchNow() {
-        CompletableFuture<Void> fetched = new CompletableFuture<>();
-        Runnable fetch = () -> {
-            try {
-                fetcher.fetch(Duration.ZERO);
-                fetched.complete(null);
-            } catch (RequestFailure e) {
-                fetched.completeExceptionally(e);
-            }
-        };
-        if (!threads.request(fetch, Duration.ZERO)) {
-            fetched.completeExceptionally(closed());
-        }
-        return fetched.thenComposeAsync(
-                done -> {
-                    long revision = local.replica().state().revision();
-                    return whenInMaps().thenApply(shown -> revision);
-                },
-                threads.loop());
+        return extraFetches
+                .fetch(Duration.ZERO)
+                .thenComposeAsync(
+                        done -> {
+                            long revision = local.replica().state().revision();
+                            return whenInMaps().thenApply(shown -> revision);
+                        },
+                        threads.loop());
     }
 
     @Override

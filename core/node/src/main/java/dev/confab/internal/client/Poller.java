@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
 /** Keeps one request waiting at the URL, and backs off with jitter while they fail. Thread-safe. */
@@ -36,7 +35,6 @@ final class Poller implements ClientHealth.Contact {
     private final Duration waitMax;
     private final RandomGenerator random;
     private final Runnable afterPoll;
-    private final AtomicBoolean isRefreshing = new AtomicBoolean();
     private volatile Outcome last = new Outcome(Optional.empty(), 0, false);
     private volatile boolean hasBeenServed;
 
@@ -57,7 +55,6 @@ final class Poller implements ClientHealth.Contact {
     }
 
     void start() {
-        clock().onJump(this::refresh);
         threads.request(this::poll, Duration.ZERO);
     }
 
@@ -87,24 +84,6 @@ final class Poller implements ClientHealth.Contact {
     @Override
     public AgeClock clock() {
         return fetcher.clock();
-    }
-
-    /** After a sleep or a clock step, the waiting poll confirms only the time before it, and its connection may be dead. */
-    private void refresh() {
-        threads.wakeLoop(); // the view may no longer be live
-        if (hasBeenServed && isRefreshing.compareAndSet(false, true)) {
-            threads.request(this::fetchBesidePoll, Duration.ZERO);
-        }
-    }
-
-    private void fetchBesidePoll() {
-        try {
-            fetcher.fetch(Duration.ZERO);
-        } catch (RequestFailure e) {
-            // the polls report it
-        } finally {
-            isRefreshing.set(false);
-        }
     }
 
     /** The first poll and those after a failure do not wait, so that the view is confirmed at once. */

@@ -122,6 +122,11 @@ final class Reporter {
         }
     }
 
+    /** On any thread. */
+    void afterExtraFetch() {
+        threads.loop().execute(this::check);
+    }
+
     /** On any thread. Takes half of that time at most. */
     void sayGoodbye(Duration closeWithin) {
         ClientReport report = last;

@@ -65,6 +65,7 @@ final class SleepingClientTest {
                 Optional.empty(),
                 machine.clock);
         poller = new Poller(fetcher, threads, options.liveWithin(), new Random(1), () -> {});
+        new ExtraFetches(fetcher, threads, () -> {}).refreshAfterClockJumps(poller::hasBeenServed);
         poller.start();
     }
 
