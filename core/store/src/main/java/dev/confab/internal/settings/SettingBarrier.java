@@ -216,6 +216,7 @@ public final class SettingBarrier {
         synchronized (this) {
             runs.forEach(run -> run.release(status));
         }
+        advance(); // listeners first, or they would queue for a processor behind the writer
         runs.forEach(PendingRun::notifyWaiters);
         synchronized (this) {
             pending.computeIfPresent(binding, (same, all) -> {
@@ -223,7 +224,6 @@ public final class SettingBarrier {
                 return all.isEmpty() ? null : all;
             });
         }
-        advance();
     }
 
     private void advance() {
