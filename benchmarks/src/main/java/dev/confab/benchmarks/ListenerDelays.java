@@ -12,21 +12,21 @@ import dev.confab.watch.Watch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.stream.IntStream;
+import java.util.function.ToDoubleFunction;
 
-/**
- * The time from a put to a listener, on a node in memory and on a client, each with a hundred flags that do not change. It uses only the
- * API, so it also runs with the jars of an earlier release.
- */
-final class ListenerDelays implements Harness {
+/** The time from a put to a listener, on a node in memory and on a client, each with a hundred flags that do not change. */
+final class ListenerDelays implements Figures {
 
     private static final String NAMESPACE = "bench/listeners";
     private static final int FLAGS = 100;
@@ -50,67 +50,81 @@ final class ListenerDelays implements Harness {
                     "pool.size",
                     (map, action) -> map.bind("pool", Pool.class).onChange((before, now) -> action.run())));
 
+    private final Path home = Directories.temporary();
+    private final List<Confab> started = new ArrayList<>();
+    private final List<Flag<Boolean>> flags = new ArrayList<>(); // a node refers to them only weakly
+    private final BlockingQueue<Long> calls = new LinkedBlockingQueue<>();
+    private final Map<String, ToDoubleFunction<Duration>> figures = new LinkedHashMap<>();
     private int value;
 
-    @Override
-    public List<Row> run(Scale scale) throws IOException, InterruptedException {
-        List<Row> rows = new ArrayList<>();
-        try (Confab node = Confab.startInMemory()) {
-            rows.addAll(measure("in memory", node, node, scale));
-        }
-        Path home = Directories.temporary();
+    ListenerDelays() throws IOException {
+        Confab inMemory = Confab.startInMemory();
+        started.add(inMemory);
+        addFigures("in memory", inMemory, inMemory);
         Path token = Files.writeString(home.resolve("token"), UUID.randomUUID().toString());
         String address = Ports.freeAddress();
-        HttpApi api = HttpApi.on(address).layersToken("bench", token, NAMESPACE);
+        Confab node =
+                start(ConfabOptions.builder().httpApi(HttpApi.on(address).layersToken("bench", token, NAMESPACE)));
         ClientOptions reader = ClientOptions.of("http://" + address, NAMESPACE).tokenFile(token);
-        try (Confab node = start(ConfabOptions.builder().httpApi(api));
-                Confab client = start(ConfabOptions.builder().client(reader))) {
-            rows.addAll(measure("on a client", node, client, scale));
-        } finally {
-            Directories.delete(home);
-        }
-        return rows;
+        addFigures("on a client", node, start(ConfabOptions.builder().client(reader)));
     }
 
-    private static Confab start(ConfabOptions.Builder options) {
-        return Confab.start(options.build()).awaitReady(LocalCluster.PATIENCE);
+    private Confab start(ConfabOptions.Builder options) {
+        Confab confab = Confab.start(options.build());
+        started.add(0, confab);
+        return confab.awaitReady(LocalCluster.PATIENCE);
     }
 
-    private List<Row> measure(String place, Confab writer, Confab reader, Scale scale) throws InterruptedException {
+    private void addFigures(String place, Confab writer, Confab reader) {
         ConfigMap written = writer.map(NAMESPACE);
         ConfigMap read = reader.map(NAMESPACE);
-        IntStream.range(0, FLAGS)
-                .forEach(i -> written.put("flags.f" + i, "true").join());
-        List<Flag<Boolean>> flags = IntStream.range(0, FLAGS)
-                .mapToObj(i -> read.flag("f" + i, Boolean.class, false))
-                .toList();
-        List<Row> rows = new ArrayList<>();
-        for (Kind kind : KINDS) {
-            String millis = measure(kind, written, read, scale).millis(50).text("%.3f");
-            rows.add(new Row("a put until " + kind.name() + " is called, " + place, "p50 " + millis + " ms", ""));
+        for (int i = 0; i < FLAGS; i++) {
+            written.put("flags.f" + i, "true").join();
+            flags.add(read.flag("f" + i, Boolean.class, false));
         }
-        flags.forEach(Flag::close);
-        return rows;
+        for (Kind kind : KINDS) {
+            var unused = kind.subscribe().apply(read, () -> calls.add(System.nanoTime()));
+            figures.put(
+                    "a put until " + kind.name() + " is called, " + place + ", ms",
+                    span -> medianMillis(kind, written, span));
+        }
     }
 
-    private Latencies measure(Kind kind, ConfigMap written, ConfigMap read, Scale scale) throws InterruptedException {
+    @Override
+    public Map<String, ToDoubleFunction<Duration>> get() {
+        return figures;
+    }
+
+    private double medianMillis(Kind kind, ConfigMap written, Duration span) {
         Latencies latencies = new Latencies();
-        BlockingQueue<Long> calls = new LinkedBlockingQueue<>();
-        Subscription subscription = kind.subscribe().apply(read, () -> calls.add(System.nanoTime()));
-        for (int run = 0; run <= scale.runs(); run++) {
-            long endNanos = System.nanoTime() + scale.span().toNanos();
-            for (long begin = System.nanoTime(); begin - endNanos < 0; begin = System.nanoTime()) {
-                CompletableFuture<?> put = written.put(kind.key(), Integer.toString(++value));
-                Long called = calls.poll(LocalCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-                if (called == null) {
-                    throw new IllegalStateException(kind.name() + " was not called within " + LocalCluster.PATIENCE);
-                }
-                latencies.record(called - begin);
-                put.join();
-            }
-            latencies.endRun(run > 0);
+        long endNanos = System.nanoTime() + span.toNanos();
+        for (long begin = System.nanoTime(); begin - endNanos < 0; begin = System.nanoTime()) {
+            CompletableFuture<?> put = written.put(kind.key(), Integer.toString(++value));
+            latencies.record(awaitCall(kind) - begin);
+            put.join();
         }
-        subscription.close();
-        return latencies;
+        latencies.endRun(true);
+        return latencies.millis(50).median();
+    }
+
+    /** Returns the time of the call. */
+    private long awaitCall(Kind kind) {
+        try {
+            Long called = calls.poll(LocalCluster.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            if (called == null) {
+                throw new IllegalStateException(kind.name() + " was not called within " + LocalCluster.PATIENCE);
+            }
+            return called;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        flags.forEach(Flag::close);
+        started.forEach(Confab::close);
+        Directories.delete(home);
     }
 }

@@ -39,8 +39,8 @@ public final class Main {
         Map<String, Harness> all = new LinkedHashMap<>();
         all.put("read", new Reads());
         all.put("setting", new SettingReads());
-        all.put("listeners", new ListenerDelays());
-        all.put("writes", new WriteCosts());
+        all.put("listeners", new InTurns(ListenerDelays.class));
+        all.put("writes", new InTurns(WriteCosts.class));
         all.put("subject", new SubjectReads());
         all.put("flags", new FlagReads());
         all.put("heap", new EntryHeap());

@@ -6,75 +6,66 @@ import dev.confab.ConfigMap;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.DoubleSupplier;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/**
- * What plain puts cost, and writes that read first, on a voter that does not lead, among three in this JVM without fsync. It uses only the
- * API, so it also runs with the jars of an earlier release. Used once.
- */
-final class WriteCosts implements Harness {
+/** What plain puts cost, and writes that read first, on a voter that does not lead, among three in this JVM without fsync. */
+final class WriteCosts implements Figures {
 
     private static final int BURST = 500;
     private static final int THREADS = 8;
     private static final int EDITS = 1_000;
 
+    private final LocalCluster cluster = LocalCluster.start();
+    private final Confab node = cluster.follower();
+    private final ConfigMap map = node.map(LocalCluster.NAMESPACE).within(LocalCluster.PATIENCE);
     private int value;
 
     @Override
-    public List<Row> run(Scale scale) {
-        try (LocalCluster cluster = LocalCluster.start()) {
-            Confab node = cluster.follower();
-            ConfigMap map = node.map(LocalCluster.NAMESPACE).within(LocalCluster.PATIENCE);
-            Duration span = scale.span().dividedBy(3);
-            Map<String, DoubleSupplier> figures = new LinkedHashMap<>();
-            figures.put("a put, p50 in ms", () -> medianMillis(span, () -> map.put("key", next())));
-            figures.put(
-                    "puts in bursts of 500, thousands a second", () -> BURST / medianMillis(span, () -> burst(map)));
-            figures.put("a merging import, p50 in ms", () -> medianMillis(span, () -> merge(map)));
-            figures.put("a rollback, p50 in ms", () -> rollbackMillis(span, node));
-            figures.put(
-                    "1,000 list edits from 8 threads in one namespace, s", () -> editSeconds(node, i -> "bench/lists"));
-            figures.put("the same in 8 namespaces, s", () -> editSeconds(node, i -> "bench/lists" + i));
-            List<Row> rows = new ArrayList<>();
-            figures.forEach((what, figure) -> {
-                double[] runs = IntStream.rangeClosed(0, scale.runs())
-                        .mapToDouble(run -> figure.getAsDouble())
-                        .toArray();
-                rows.add(new Row(what, Spread.of(Arrays.stream(runs).skip(1)).text("%.3f"), ""));
-            });
-            return rows;
-        }
+    public Map<String, ToDoubleFunction<Duration>> get() {
+        Map<String, ToDoubleFunction<Duration>> figures = new LinkedHashMap<>();
+        figures.put("a put, ms", span -> medianMillis(span, () -> map.put("key", next())));
+        figures.put("500 puts at once, ms", span -> medianMillis(span, this::burst));
+        figures.put("a merging import, ms", span -> medianMillis(span, this::merge));
+        figures.put("a rollback, ms", this::rollbackMillis);
+        figures.put("1,000 list edits from 8 threads in one namespace, s", span -> editSeconds(i -> "bench/lists"));
+        figures.put("the same in 8 namespaces, s", span -> editSeconds(i -> "bench/lists" + i));
+        return figures;
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
     }
 
     private String next() {
         return Integer.toString(++value);
     }
 
-    private CompletableFuture<?> burst(ConfigMap map) {
+    private CompletableFuture<?> burst() {
         return CompletableFuture.allOf(IntStream.range(0, BURST)
                 .mapToObj(i -> map.put("key" + i, next()))
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletableFuture<?> merge(ConfigMap map) {
+    private CompletableFuture<?> merge() {
         return map.importValues(Map.of("merged", next()), ImportMode.MERGE);
     }
 
-    private double rollbackMillis(Duration span, Confab node) {
-        ConfigMap map = node.map("bench/rolled" + next()).within(LocalCluster.PATIENCE);
+    private double rollbackMillis(Duration span) {
+        ConfigMap rolled = node.map("bench/rolled" + next()).within(LocalCluster.PATIENCE);
         long[] targets = {
-            map.put("key", "a").join().revision(), map.put("key", "b").join().revision()
+            rolled.put("key", "a").join().revision(),
+            rolled.put("key", "b").join().revision()
         };
-        return medianMillis(span, () -> map.rollback().to(targets[++value % 2]).commit());
+        return medianMillis(
+                span, () -> rolled.rollback().to(targets[++value % 2]).commit());
     }
 
     private static double medianMillis(Duration span, Supplier<CompletableFuture<?>> write) {
@@ -89,7 +80,7 @@ final class WriteCosts implements Harness {
     }
 
     /** Each thread removes the last item of a list of its own, until that is empty. */
-    private static double editSeconds(Confab node, IntFunction<String> namespace) {
+    private double editSeconds(IntFunction<String> namespace) {
         List<String> items =
                 IntStream.range(0, EDITS / THREADS).mapToObj(i -> "item" + i).toList();
         List<ConfigList> lists = IntStream.range(0, THREADS)

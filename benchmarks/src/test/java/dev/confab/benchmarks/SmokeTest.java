@@ -45,12 +45,12 @@ final class SmokeTest {
 
     @Test
     void shouldMeasureTheDelayOfListeners() throws Exception {
-        assertThat(new ListenerDelays().run(TINY)).hasSize(6).allSatisfy(SmokeTest::hasFigures);
+        assertThat(new InTurns(ListenerDelays.class).run(TINY)).hasSize(6).allSatisfy(SmokeTest::hasFigures);
     }
 
     @Test
-    void shouldMeasureWrites() {
-        assertThat(new WriteCosts().run(TINY)).hasSize(6).allSatisfy(SmokeTest::hasFigures);
+    void shouldMeasureWrites() throws Exception {
+        assertThat(new InTurns(WriteCosts.class).run(TINY)).hasSize(6).allSatisfy(SmokeTest::hasFigures);
     }
 
     @Test
