@@ -52,7 +52,7 @@ final class YamlEvents {
             Position at = mark.map(YamlEvents::at).orElse(last);
             requireIndentation(at);
             requireQuotes(at);
-            throw source.failure(at, expected(e.getProblem()) + context);
+            throw source.failure(at, expected(withoutTag(e.getProblem())) + context);
         } catch (ReaderException e) {
             // The engine counts code points here; a text without supplementary characters is the common case.
             int index = source.text().offsetByCodePoints(0, Math.min(e.getPosition(), codePoints()));
@@ -64,6 +64,11 @@ final class YamlEvents {
         } catch (RuntimeException e) {
             throw source.failure(last, expected(e.getClass().getSimpleName() + " after this place"));
         }
+    }
+
+    /** The engine quotes a tag's handle, which may be a password that lacks its quotes. */
+    private static String withoutTag(String problem) {
+        return problem.startsWith("found undefined tag handle") ? "a tag; quote a value that begins with !" : problem;
     }
 
     static ConfigFormatException falseSpace(SourceText source, Position at) {

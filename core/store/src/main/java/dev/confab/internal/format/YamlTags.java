@@ -17,6 +17,8 @@ final class YamlTags {
             Set.of(PREFIX + "int", PREFIX + "float", PREFIX + "bool", PREFIX + "null", PREFIX + "timestamp");
     private static final Set<String> COLLECTION_TAGS = Set.of("!", PREFIX + "map", PREFIX + "seq");
 
+    private static final Pattern STANDARD_TAG = Pattern.compile(Pattern.quote(PREFIX)
+            + "(?:binary|bool|float|int|map|merge|null|omap|pairs|seq|set|str|timestamp|value|yaml)");
     private static final Pattern NULL = Pattern.compile("~|null|Null|NULL|");
     private static final Pattern ODD_KEY =
             Pattern.compile(String.format(Locale.ROOT, "^[%1$s]|[%1$s]$", CodePoint.FALSE_SPACES));
@@ -90,7 +92,8 @@ final class YamlTags {
 
     private static ConfigFormatException unknown(SourceText source, Event event, String tag) {
         // Any other may be a password that lacks its quotes.
-        String found = tag.startsWith(PREFIX) ? "the tag " + tag : "a tag; quote a value that begins with !";
+        String found =
+                STANDARD_TAG.matcher(tag).matches() ? "the tag " + tag : "a tag; quote a value that begins with !";
         return source.failure(YamlEvents.at(event), "expected text, a number, a map or a list, found " + found);
     }
 }

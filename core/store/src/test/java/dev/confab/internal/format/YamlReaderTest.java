@@ -7,6 +7,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.ConfigFormatException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -140,6 +141,18 @@ class YamlReaderTest {
                 .isInstanceOf(ConfigFormatException.class)
                 .hasNoCause()
                 .hasMessageNotContaining("hunter2");
+    }
+
+    @Test
+    void shouldNotShowAPasswordThatLooksLikeATag() {
+        for (String password : List.of(
+                "!hunter2", "!!hunter2", "!!hunter2 {a: b}", "!<hunter2>", "!hunter2!x", "!!hunter2%zz", "*hunter2")) {
+            assertThatThrownBy(() -> yaml("password: " + password))
+                    .as(password)
+                    .isInstanceOf(ConfigFormatException.class)
+                    .hasMessageNotContaining("hunter2");
+        }
+        assertThatThrownBy(() -> yaml("a: !!binary aGk=")).hasMessageContaining("binary");
     }
 
     @Test
