@@ -51,7 +51,7 @@ final class ChangeReader {
                 Excerpt.of(entry.author()),
                 entry.node(),
                 Excerpt.of(entry.reason()),
-                entry.refusal().map(Excerpt::ofRefusal).orElse(null),
+                entry.refusal().map(Excerpt::ofMessage).orElse(null),
                 List.copyOf(shown.first),
                 shown.count,
                 entry.isCommitted() ? undo.commands(entry.revision() - 1) : List.of(),

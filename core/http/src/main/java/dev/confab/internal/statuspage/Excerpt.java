@@ -2,7 +2,6 @@ package dev.confab.internal.statuspage;
 
 import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.SecretNames;
-import java.util.Arrays;
 
 /** The beginning of a text that may be very long. */
 final class Excerpt {
@@ -32,18 +31,6 @@ final class Excerpt {
     /** Returns the beginning of a message that may quote a value, such as an application's exception, without passwords. */
     static String ofMessage(String message) {
         return of(Passwords.masked(message));
-    }
-
-    /** Returns the beginning of a refusal without secrets. Voters hide fewer of the values that they quote than the page does. */
-    static String ofRefusal(String refusal) {
-        boolean namesSecret = Arrays.stream(refusal.split("\\s+", -1)).anyMatch(SecretNames::isHiddenInText);
-        return ofMessage(namesSecret ? withoutValues(refusal) : refusal);
-    }
-
-    /** Returns a refusal up to the first value that it quotes. */
-    static String withoutValues(String refusal) {
-        int value = refusal.indexOf(", was \"");
-        return value < 0 ? refusal : refusal.substring(0, value) + ", was " + Passwords.HIDDEN;
     }
 
     private static String cut(String text, int charsMax, int dropped) {

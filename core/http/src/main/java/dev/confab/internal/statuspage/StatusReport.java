@@ -112,8 +112,7 @@ record StatusReport(
 
         Change withoutValues() {
             List<KeyChange> bare = keys.stream().map(KeyChange::withoutValues).toList();
-            String why = refusal == null ? null : Excerpt.withoutValues(refusal);
-            return new Change(revision, time, author, node, reason, why, bare, keyCount, undo, undoNote);
+            return new Change(revision, time, author, node, reason, refusal, bare, keyCount, undo, undoNote);
         }
     }
 

@@ -67,13 +67,4 @@ final class ConfigurationReaderTest {
         }
         assertThat(Excerpt.ofValue("text", "z".repeat(10_000), 2)).isEqualTo("zz… (9998 more characters)");
     }
-
-    @Test
-    void shouldHideSecretsThatARefusalQuotes() {
-        assertThat(Excerpt.ofRefusal("app db.pwd must be an int, was \"hunter2\""))
-                .isEqualTo("app db.pwd must be an int, was <hidden>");
-        assertThat(Excerpt.ofRefusal("app url must be an int, was \"redis://app:hunt…\""))
-                .doesNotContain("hunt");
-        assertThat(Excerpt.ofRefusal("app limit must be an int, was \"many\"")).contains("many");
-    }
 }

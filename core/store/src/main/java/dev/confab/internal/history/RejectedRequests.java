@@ -9,9 +9,12 @@ import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.Request;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.access.Authors;
+import dev.confab.internal.state.access.MissingRight;
+import dev.confab.internal.text.ReleasedText;
 import dev.confab.model.Condition;
 import dev.confab.model.Outcome;
 import dev.confab.model.RequestId;
+import dev.confab.schema.Violation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -107,13 +110,29 @@ final class RejectedRequests {
         if (decision instanceof Decision.Refused refused) {
             return String.valueOf(refused.toException().getMessage());
         } else if (decision instanceof Decision.Invalid invalid) {
-            return String.valueOf(invalid.toFailure().getMessage());
+            return String.valueOf((MissingRight.in(invalid).isPresent() ? invalid : withoutValues(invalid))
+                    .toFailure()
+                    .getMessage());
         } else if (decision instanceof Decision.Denied denied) {
             return denied.message();
         }
         return decision instanceof Decision.Decided decided && decided.outcome() instanceof Outcome.Conflict conflict
                 ? why(conflict)
                 : decision.toString();
+    }
+
+    private static Decision.Invalid withoutValues(Decision.Invalid invalid) {
+        List<Violation> bare = invalid.violations().stream()
+                .map(one -> ReleasedText.MISSING_VALUE.is(one.came())
+                        ? one
+                        : new Violation(
+                                one.namespace(),
+                                one.key(),
+                                one.rule(),
+                                one.expected(),
+                                ReleasedText.HIDDEN_VALUE.text()))
+                .toList();
+        return new Decision.Invalid(invalid.revision(), bare, invalid.count());
     }
 
     private static String why(Outcome.Conflict conflict) {

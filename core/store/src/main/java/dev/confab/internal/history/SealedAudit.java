@@ -4,18 +4,13 @@ import dev.confab.history.AuditChange;
 import dev.confab.history.AuditEntry;
 import dev.confab.history.AuditPage;
 import dev.confab.internal.state.State;
-import dev.confab.internal.state.SystemNamespaces;
-import dev.confab.internal.state.seal.Seal;
 import dev.confab.internal.state.seal.SealedText;
-import dev.confab.internal.text.Passwords;
 import java.util.Set;
 
 /** Takes the values of sealed prefixes out of the audit, also those from before they were sealed. Decrypts nothing. Immutable. */
 public record SealedAudit(State present) {
 
     private static final Set<String> WITH_VALUES = Set.of("value", "candidate");
-
-    private static final String WAS = ", was ";
 
     /** What people see in place of a stored value of a sealed prefix. */
     public static String placeholder(String stored) {
@@ -38,7 +33,7 @@ public record SealedAudit(State present) {
                 entry.author(),
                 entry.node(),
                 entry.reason(),
-                entry.refusal().map(text -> withoutQuotes(text, entry.revision())),
+                entry.refusal(),
                 entry.changes().stream().map(this::hide).toList());
     }
 
@@ -57,16 +52,5 @@ public record SealedAudit(State present) {
     private static String shown(AuditChange change, String text) {
         boolean isRemoval = change.what().equals("candidate") && text.equals(AuditEntries.REMOVAL);
         return isRemoval ? text : placeholder(text);
-    }
-
-    /** A refusal from before a prefix was sealed quotes the values that broke a rule, each in a line that begins with its namespace. */
-    private String withoutQuotes(String refusal, long revision) {
-        boolean quotesSecret = present.seals().all().stream()
-                .map(Seal::prefix)
-                .filter(prefix -> revision
-                        < present.namespace(SystemNamespaces.sealRecord(prefix)).revision())
-                .anyMatch(prefix -> refusal.contains("\n  " + prefix + " ") || refusal.contains("\n  " + prefix + "/"));
-        int was = quotesSecret ? refusal.indexOf(WAS) : -1;
-        return was < 0 ? refusal : refusal.substring(0, was) + WAS + Passwords.HIDDEN;
     }
 }

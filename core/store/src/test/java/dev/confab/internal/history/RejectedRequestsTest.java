@@ -20,6 +20,7 @@ import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
 import dev.confab.model.Outcome;
 import dev.confab.model.RequestId;
+import dev.confab.schema.Violation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,6 +79,18 @@ class RejectedRequestsTest {
         AuditEntry entry = rejectedRequests.between(0, 7).get(0);
         assertThat(entry.changes().get(0).what()).isEqualTo("grant");
         assertThat(entry.refusal().orElseThrow()).startsWith("user:bob needs ADMIN on prod");
+    }
+
+    @Test
+    void shouldNameTheBrokenRulesWithoutTheValues() {
+        List<Violation> violations = List.of(
+                Violation.of("prod", "url", "url", "a URI", "db://shop:hunter2^@host"),
+                Violation.of("prod", "size", "size", "set", null));
+
+        rejectedRequests.add(TIME, put(1), new Decision.Invalid(7, violations, 2));
+
+        assertThat(rejectedRequests.between(0, 7).get(0).refusal().orElseThrow())
+                .contains("prod url must be a URI, was (hidden)", "prod size must be set, was missing");
     }
 
     @Test
