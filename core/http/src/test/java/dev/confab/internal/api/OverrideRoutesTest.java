@@ -6,6 +6,7 @@ import dev.confab.model.Pending;
 import dev.confab.testing.TestSealKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,32 @@ final class OverrideRoutesTest extends SharedCluster {
         assertThat(admin.send("GET entries/prod/marked/app").is("200").text())
                 .containsOnlyOnce("scheduled")
                 .containsSubsequence("inherited", sale.due().toString(), "overridden");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+                    0 | PUT lists/NS?name=keys& {'items':['TEXT']}
+                    1 | PUT keys/NS/copy? TEXT
+                    2 | PUT namespaces/NS? {'values':{'keys[0]':'TEXT'}}
+                    3 | PATCH namespaces? {'namespaces':{'NS':{'values':{'copy':'TEXT'}}}}
+                    4 | POST transactions? {'changes':[{'namespace':'NS','key':'copy','value':'TEXT'}],'effectiveAt':'TOMORROW'}
+                    5 | POST rollouts? {'namespaces':{'NS':{'values':{'copy':'TEXT'}}},'steps':[1],'paused':true}
+                    """)
+    void shouldWarnOfASealedTextThatMovesToAnotherKey(int number, String write) {
+        String namespace = "prod/moved" + number;
+        applied(served.voter.sealing(namespace).to(TestSealKey.generate().publicKey()));
+        admin.send("PUT lists/" + namespace + "?name=keys {'items':['retired','present']}")
+                .is("200");
+        String text =
+                admin.send("GET keys/" + namespace + "/keys%5B1%5D").json().text("value");
+        String request = write.replace("NS", namespace)
+                .replace("TOMORROW", Instant.now().plus(Duration.ofDays(1)).toString())
+                .replace("TEXT", text);
+
+        for (String each : List.of(request.replace("?", "?dryRun=true&"), request)) {
+            assertThat(admin.send(each.replaceFirst("[?&] ", " ")).is("200").text())
+                    .containsOnlyOnce("is a copy from " + namespace + " keys[1]");
+        }
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,10 +37,17 @@ public final class BrokenLists {
 
     private final State state;
     private final String namespace;
+    private final Predicate<String> mayRead;
     private final SortedSet<String> roots = new TreeSet<>();
 
     /** Looks at the lists to which those keys belong, in the state after their change. */
     public BrokenLists(State state, String namespace, Collection<String> keys) {
+        this(state, namespace, keys, layer -> true);
+    }
+
+    /** As above, but lower layers that the caller may not read count as empty. */
+    public BrokenLists(State state, String namespace, Collection<String> keys, Predicate<String> mayRead) {
+        this.mayRead = mayRead;
         this.state = state;
         this.namespace = namespace;
         keys.forEach(key -> roots.add(ListKeys.rootOf(key)));
@@ -225,7 +233,8 @@ public final class BrokenLists {
         }
         for (String layer = namespace; !layer.equals(LOWEST_LAYER); ) {
             layer = layer.contains("/") ? layer.substring(0, layer.lastIndexOf('/')) : LOWEST_LAYER;
-            if (ListKeys.indexesOf(state.namespace(layer), list).contains(0)) {
+            if (mayRead.test(layer)
+                    && ListKeys.indexesOf(state.namespace(layer), list).contains(0)) {
                 return layer;
             }
         }

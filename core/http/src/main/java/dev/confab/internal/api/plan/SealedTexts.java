@@ -2,6 +2,7 @@ package dev.confab.internal.api.plan;
 
 import dev.confab.internal.state.seal.Prefixes;
 import dev.confab.internal.text.NameList;
+import dev.confab.internal.write.MovedSealedTexts;
 import dev.confab.sealing.PublicSealKey;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -77,8 +78,6 @@ public final class SealedTexts {
     }
 
     private static String sentence(Candidate own, Candidate other) {
-        return "the sealed text of " + own.key() + " in " + own.namespace() + " is a copy from " + other.namespace()
-                + " " + other.key()
-                + ", and opens only under the namespace and key that it was made for; put its plaintext in its place, and seal that with confab seal";
+        return MovedSealedTexts.warning(own.namespace(), own.key(), other.namespace(), other.key());
     }
 }
