@@ -88,7 +88,8 @@ paths:
     get:
       operationId: getSealing
       summary: The sealed prefixes under which the caller may read, with their public keys.
-      parameters: [{$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      parameters: [{name: pending, in: query, schema: {type: boolean}, description: Adds the members pending and partial.},
+                   {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
         '200':
           description: OK
@@ -1164,7 +1165,9 @@ components:
       history: {type: boolean, description: 'Whether it has all of it, if asked.'}}}
     Sealing: {type: object, additionalProperties: false, required: [prefixes], properties: {
       prefixes: {type: array, items: {type: object, additionalProperties: false, required: [prefix, keyId, publicKey], properties: {
-        prefix: {type: string}, keyId: {type: string}, publicKey: {type: string, description: The 32 bytes of an X25519 key in Base64.}}}}}}
+        prefix: {type: string}, keyId: {type: string}, publicKey: {type: string, description: The 32 bytes of an X25519 key in Base64.},
+        pending: {type: object, additionalProperties: {type: integer}, description: 'By key id, how many values are scheduled, beneath a temporary value, or candidates.'},
+        partial: {type: boolean, description: 'Present if the caller may not read all below the prefix, so that other values are not counted.'}}}}}}
     Key: {type: object, additionalProperties: false, required: [namespace, key, value, version, revision], properties: {
       namespace: {type: string}, key: {type: string}, value: {type: string}, version: {type: integer, description: For the conditions of a transaction.},
       revision: {$ref: '#/components/schemas/Revision'}, sealed: {$ref: '#/components/schemas/Sealed'}}}
@@ -1240,12 +1243,12 @@ components:
       phase: {enum: [running, paused, promoted, aborted]}, step: {type: integer, description: From 1; 0 before the first.},
       steps: {$ref: '#/components/schemas/Texts'}, labels: {$ref: '#/components/schemas/TextsByName'}, observationMillis: {type: integer},
       started: {$ref: '#/components/schemas/Time'}, reason: {type: string}, revision: {$ref: '#/components/schemas/Revision'},
-      note: {type: string, description: Why it came to this phase or step. Empty unless the caller may read all its namespaces.}, summary: {type: string},
+      note: {type: string, description: 'Why it came to this phase or step. Needs READ on all its namespaces and all below them; who reads only the namespaces gets a placeholder, others nothing.'}, summary: {type: string},
       differences: {type: array, items: {$ref: '#/components/schemas/Difference'}},
       nodes: {$ref: '#/components/schemas/Texts', description: Those that are to have the candidates.},
       fromPlan: {type: boolean},
       cutOffHolders: {$ref: '#/components/schemas/Texts', description: 'After an abort, the holders that do not answer and may still have the candidates.'},
-      otherNodes: {$ref: '#/components/schemas/TextsByName', description: Why each of the others is not. Empty as the note is.}}}
+      otherNodes: {$ref: '#/components/schemas/TextsByName', description: Why each of the others is not. Empty unless the caller may read all its namespaces.}}}
     Evidence: {description: 'By holder. The name of a client ends with (client), and is its alias unless the caller may see it.',
       type: object, additionalProperties: false, required: [wellMillis, unwell, pending, silent], properties: {
       clients: {description: 'The clients that take part and that the caller may see; after the end, those that were unwell or that the note names. Absent if there are none.',
@@ -1291,7 +1294,7 @@ components:
       required: [namespace, cause, keys, nodes], properties: {
       namespace: {type: string}, nodes: {$ref: '#/components/schemas/Texts'},
       cause: {type: string, description: 'One of layer, key, variable, argument, system property, property source and override.'},
-      keys: {$ref: '#/components/schemas/TextsByName', description: 'Each with the name of what hides it; empty for a layer that the caller may not read.'}}}
+      keys: {$ref: '#/components/schemas/TextsByName', description: 'Each with the name of what hides it; empty if the caller may not see that name.'}}}
     Restart: {description: A key that takes effect only after a restart. Its bean ends with (possibly) if that is not certain. For a key without effect it is a reason that ends with (a restart does not help)., type: object, required: [namespace, key, bean], properties: {
       namespace: {type: string}, key: {type: string}, bean: {type: string}}}
     Setup: {type: object, additionalProperties: false,

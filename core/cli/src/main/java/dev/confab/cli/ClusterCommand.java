@@ -13,6 +13,15 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /** A command that asks the cluster or changes it, through a URL or as a member that joins and leaves. Used once. */
 public abstract class ClusterCommand extends ProgramCommand {
+    /** When a private key that fits nothing is refused. The error says that nothing was done, so it never follows a write. */
+    protected enum KeyCheck {
+        BEFORE,
+        /** A key that the command has decrypted with is not checked. */
+        AFTER,
+        /** Only if the command fails for lack of a key. */
+        ON_FAILURE
+    }
+
     /** Does it. What it throws is told by {@link Failure}. */
     protected abstract Report run(ClusterClient cluster);
 
@@ -39,6 +48,10 @@ public abstract class ClusterCommand extends ProgramCommand {
         return true;
     }
 
+    protected KeyCheck keyCheck() {
+        return isWriting() ? KeyCheck.BEFORE : KeyCheck.AFTER;
+    }
+
     /** Checks the arguments and reads the files that must be right before anything is sent. */
     protected void prepare() {}
 
@@ -61,7 +74,7 @@ public abstract class ClusterCommand extends ProgramCommand {
             namespaces().stream()
                     .filter(cluster::isUnknown)
                     .forEach(namespace -> program().warn(unknown(namespace)));
-            Report report = run(cluster);
+            Report report = isDecrypting() ? runWithKeys(cluster) : run(cluster);
             program().print(report);
             if (isLeaderless(cluster)) {
                 program()
@@ -72,6 +85,38 @@ public abstract class ClusterCommand extends ProgramCommand {
             }
             return report.exitCode();
         });
+    }
+
+    private Report runWithKeys(ClusterClient cluster) {
+        if (keyCheck() == KeyCheck.ON_FAILURE) {
+            return runAndCheckIfKeyIsMissing(cluster);
+        } else if (keyCheck() == KeyCheck.BEFORE) {
+            refuseUnknownKey(cluster);
+            return run(cluster);
+        }
+        Report report = run(cluster);
+        refuseUnknownKey(cluster);
+        return report;
+    }
+
+    private void refuseUnknownKey(ClusterClient cluster) {
+        program().keyFiles().unknownKey(cluster).ifPresent(unknown -> {
+            throw unknown;
+        });
+    }
+
+    private Report runAndCheckIfKeyIsMissing(ClusterClient cluster) {
+        try {
+            return run(cluster);
+        } catch (RuntimeException e) {
+            if (Failure.needsKey(Problem.of(e))) {
+                program().keyFiles().unknownKey(cluster).ifPresent(unknown -> {
+                    program().complain(Failure.text(e)); // it names the key that is missing
+                    throw unknown;
+                });
+            }
+            throw e;
+        }
     }
 
     /** A failure here is ignored: the command has already finished. */

@@ -10,10 +10,13 @@ import dev.confab.internal.api.message.NodeMessages.HeadView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -44,6 +47,7 @@ public final class ConfabCommand {
 
     private final Console console;
     private final Map<String, String> environment;
+    private final Set<String> warnedAhead = new HashSet<>();
     private @Nullable KeyFiles keyFiles;
 
     @Mixin
@@ -128,20 +132,21 @@ public final class ConfabCommand {
      * Lets the task work with the cluster: through that URL, or else as a member.
      *
      * @param isWriting whether a member needs the user's token
-     * @param isDecrypting whether the user's private keys must fit; a member's node then gets them
+     * @param isDecrypting whether a member's node gets the user's private keys
      */
     public <T> T use(Optional<String> url, boolean isWriting, boolean isDecrypting, Function<ClusterClient, T> task) {
         KeyFiles keys = isDecrypting ? keyFiles() : new KeyFiles(Map.of());
         if (url.isPresent()) {
             ClusterClient cluster = client(url.get());
             catchUp(cluster);
-            keys.fit(cluster);
             return task.apply(cluster);
         }
         Optional<Credential> credential = isWriting ? TokenSource.find(settings()) : Optional.empty();
-        // A node takes its keys at the start, so another one first finds their prefixes.
-        List<KeyFiles.Fit> fits = keys.keys().isEmpty() ? List.of() : join(connection(), Optional.empty(), keys::fit);
-        return join(Connection.of(settings(), timeout(), fits), credential, task);
+        // A node takes its keys at the start, so another one first finds the prefixes. Each gets all keys, and
+        // decrypting decides.
+        Set<String> prefixes =
+                keys.keys().isEmpty() ? Set.of() : join(connection(), Optional.empty(), ClusterClient::sealedPrefixes);
+        return join(Connection.of(settings(), timeout(), prefixes, keys.keys().values()), credential, task);
     }
 
     /** Returns a client of that URL; it has sent nothing yet. */
@@ -201,11 +206,19 @@ public final class ConfabCommand {
         complain("warning: " + Escapes.line(text));
     }
 
+    /** As {@link #warn}, before a write whose answer may have the same warning. The report then leaves that one out. */
+    public void warnAhead(String text) {
+        warn(text);
+        warnedAhead.add("warning: " + Escapes.line(text) + "\n");
+    }
+
     public void print(Report report) {
         if (!isJson) {
             console.out().print(report.text());
             console.out().flush();
-            console.err().print(report.complaint());
+            Stream.of(report.complaint().split("(?<=\n)", -1))
+                    .filter(line -> !warnedAhead.contains(line))
+                    .forEach(console.err()::print);
         } else if (!report.json().isEmpty()) {
             console.out().print(Json.write(report.json()) + "\n");
         }

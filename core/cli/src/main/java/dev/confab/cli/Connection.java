@@ -5,7 +5,6 @@ import dev.confab.ConfabOptions;
 import dev.confab.PeerStatus;
 import dev.confab.Status;
 import dev.confab.cli.node.CommandOptions;
-import dev.confab.cli.sealing.KeyFiles;
 import dev.confab.gossip.DnsDiscovery;
 import dev.confab.gossip.transport.ClusterSecret;
 import dev.confab.gossip.transport.Tls;
@@ -13,8 +12,10 @@ import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.Head;
 import dev.confab.internal.api.LocalApi;
 import dev.confab.internal.options.OptionGroups;
+import dev.confab.sealing.SealKey;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -36,13 +37,14 @@ public record Connection(ConfabOptions options, String place, Duration timeout) 
 
     /** @throws IllegalArgumentException if the settings are not enough or do not fit together */
     static Connection of(ConnectionSettings settings, Duration timeout) {
-        return of(settings, timeout, List.of());
+        return of(settings, timeout, List.of(), List.of());
     }
 
-    /** Returns the connection of a node with those private keys. */
-    static Connection of(ConnectionSettings settings, Duration timeout, List<KeyFiles.Fit> keys) {
+    /** Returns the connection of a node with those private keys for each of those prefixes. */
+    static Connection of(
+            ConnectionSettings settings, Duration timeout, Collection<String> prefixes, Collection<SealKey> keys) {
         ConfabOptions.Builder options = ofCommand(settings).historyOnDemand(true);
-        keys.forEach(fit -> options.unseal(fit.prefix(), fit.key()));
+        prefixes.forEach(prefix -> keys.forEach(key -> options.unseal(prefix, key)));
         String place = settings.discovery().orElseGet(() -> String.join(", ", settings.seeds()));
         return new Connection(options.writeDeadline(timeout).build(), place, timeout);
     }

@@ -286,6 +286,43 @@ final class SealingCommandsTest {
         });
     }
 
+    @Test
+    void shouldUseAnOldKeyThatIsStillThePresentOneOfAnotherPrefix() {
+        sealed("shared-key-billing");
+        ConfigMap map = sealed("shared-key-orders");
+        long good = map.put("url", "s3cret").join().revision();
+        shop.node().sealing("shared-key-orders").to(next.publicKey()).join();
+        map.put("url", "bad").join();
+
+        String rollback = "rollback shared-key-orders --to " + good + " --key-file ~/a.key";
+
+        assertThat(ShopCluster.run("", false, shop.memberEnvironment(), line(rollback))
+                        .out())
+                .contains("committed");
+        assertThat(output("get shared-key-orders url --key-file ~/b.key")).isEqualTo("s3cret\n");
+    }
+
+    @Test
+    void shouldCountTheOldKeyOfAValueBeneathATemporaryOne() {
+        ConfigMap map = sealed("pending-key");
+        map.put("url", "usual").join();
+        shop.node().sealing("pending-key").to(next.publicKey()).join();
+        map.put("url", "for today", Duration.ofHours(1)).join();
+
+        assertThat(output("sealing"))
+                .containsPattern("pending-key +" + next.key().id() + " +1 +0 +1 on "
+                        + key.key().id())
+                .contains("1 of the values of pending-key on old keys");
+    }
+
+    @Test
+    void shouldWarnOnceOfASealedTextThatIsCopied() {
+        String text = key.publicKey().seal("copied-text", "url", "s3cret");
+        sealed("copied-text").put("url", text).join();
+
+        assertThat(run("put copied-text other " + text).err()).containsOnlyOnce("is a copy from copied-text url");
+    }
+
     private ConfigMap sealed(String prefix) {
         shop.node().sealing(prefix).to(key.publicKey()).join();
         shop.map(prefix).put("first", "1").join();

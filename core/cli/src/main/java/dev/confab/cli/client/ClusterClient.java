@@ -11,6 +11,7 @@ import dev.confab.internal.api.message.AccessMessages.AccessView;
 import dev.confab.internal.api.message.AccessMessages.GrantAdvice;
 import dev.confab.internal.api.message.AccessMessages.PermissionView;
 import dev.confab.internal.api.message.AccessMessages.SealList;
+import dev.confab.internal.api.message.AccessMessages.SealView;
 import dev.confab.internal.api.message.HistoryMessages.LabelsView;
 import dev.confab.internal.api.message.NodeMessages.HeadView;
 import dev.confab.internal.api.message.NodeMessages.SetupView;
@@ -387,6 +388,19 @@ public final class ClusterClient implements ClusterReader {
                 .history()
                 .orElse(false)) {
             program.warn("the older history did not arrive in time and may be missing; try a longer --timeout");
+        }
+    }
+
+    /** The sealed prefixes, with the keys of their pending values if the node counts them. */
+    public List<SealView> sealsWithPending() {
+        ApiRequest request = ApiRequest.get("sealing");
+        try {
+            return send(request.with("pending", true), SealList.class).prefixes();
+        } catch (Problem e) {
+            if (e.type() != Problem.Type.BAD_REQUEST) {
+                throw e;
+            }
+            return send(request, SealList.class).prefixes(); // a node before 0.10.0 refuses the parameter
         }
     }
 

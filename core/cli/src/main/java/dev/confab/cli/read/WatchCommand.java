@@ -59,6 +59,12 @@ public final class WatchCommand extends ClusterCommand {
         return List.of();
     }
 
+    /** It may never end. */
+    @Override
+    protected KeyCheck keyCheck() {
+        return KeyCheck.BEFORE;
+    }
+
     @Override
     protected Report run(ClusterClient cluster) {
         count = count > 0 ? count : Integer.MAX_VALUE;

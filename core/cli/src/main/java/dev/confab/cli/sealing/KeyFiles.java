@@ -9,24 +9,32 @@ import dev.confab.sealing.PublicSealKey;
 import dev.confab.sealing.SealKey;
 import dev.confab.sealing.SealedException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The private keys that the user gave. Each file is read once, so it may be a pipe. Immutable. */
-public record KeyFiles(Map<Path, SealKey> keys) {
+/** The private keys that the user gave. Each file is read once, so it may be a pipe. Thread-safe. */
+public final class KeyFiles {
 
     private static final int PAGE_COMMITS = 1000;
 
-    /** A key and a prefix that it belongs to. */
-    public record Fit(String prefix, SealKey key) {}
+    private final Map<Path, SealKey> keys;
+    private final Set<String> usedIds = ConcurrentHashMap.newKeySet();
+
+    public KeyFiles(Map<Path, SealKey> keys) {
+        this.keys = keys;
+    }
+
+    public Map<Path, SealKey> keys() {
+        return keys;
+    }
 
     /**
      * Reads the private keys in those files.
@@ -48,50 +56,45 @@ public record KeyFiles(Map<Path, SealKey> keys) {
         try {
             return PublicSealKey.idOf(stored)
                     .flatMap(this::find)
-                    .map(own -> own.open(namespace, key, stored))
+                    .map(own -> {
+                        usedIds.add(own.id());
+                        return own.open(namespace, key, stored);
+                    })
                     .orElse(stored);
         } catch (SealedException e) {
             return stored;
         }
     }
 
-    /**
-     * Finds the prefixes that are or were sealed to each key.
-     *
-     * @throws IllegalArgumentException if a key fits no prefix
-     */
-    public List<Fit> fit(ClusterClient cluster) {
-        List<Fit> fits = new ArrayList<>();
-        keys.forEach((file, key) -> {
-            List<String> prefixes =
-                    prefixes(cluster, key, (namespace, values) -> isUsed(key, values.values().stream()));
-            if (prefixes.isEmpty()) {
-                cluster.awaitHistory();
-                prefixes = prefixes(cluster, key, (namespace, values) -> isInHistory(cluster, key, namespace));
-            }
-            if (prefixes.isEmpty()) {
-                throw misfit(cluster, file, key);
-            }
-            prefixes.forEach(prefix -> fits.add(new Fit(prefix, key)));
-        });
-        return fits;
+    /** Returns the error for a key that has decrypted nothing, and whose id no prefix or value has. A key that only a label needs is known only by its use. */
+    public Optional<IllegalArgumentException> unknownKey(ClusterClient cluster) {
+        return keys.entrySet().stream()
+                .filter(file -> !usedIds.contains(file.getValue().id()) && !isKnown(cluster, file.getValue()))
+                .findFirst()
+                .map(file -> misfit(cluster, file.getKey(), file.getValue()));
     }
 
-    private static List<String> prefixes(
-            ClusterClient cluster, SealKey key, BiPredicate<String, Map<String, String>> usesKey) {
-        Set<String> prefixes = new TreeSet<>();
-        cluster.seals().forEach((prefix, sealedTo) -> {
-            if (sealedTo.equals(key.publicKey())) {
-                prefixes.add(prefix);
-            } else {
-                cluster.forEachNamespace(prefix, (namespace, contents) -> {
-                    if (!prefixes.contains(prefix) && usesKey.test(namespace, contents.values())) {
-                        prefixes.add(prefix);
-                    }
-                });
-            }
-        });
-        return List.copyOf(prefixes);
+    private static boolean isKnown(ClusterClient cluster, SealKey key) {
+        if (cluster.seals().containsValue(key.publicKey())
+                || isInAnyNamespace(cluster, (namespace, values) -> isKeyOfAny(key, values.values().stream()))) {
+            return true;
+        }
+        if (cluster.sealsWithPending().stream()
+                .anyMatch(seal -> seal.pending().orElse(Map.of()).containsKey(key.id()))) {
+            return true;
+        }
+        cluster.awaitHistory();
+        return isInAnyNamespace(cluster, (namespace, values) -> isInHistory(cluster, key, namespace));
+    }
+
+    private static boolean isInAnyNamespace(ClusterClient cluster, BiPredicate<String, Map<String, String>> usesKey) {
+        AtomicBoolean isFound = new AtomicBoolean();
+        for (String prefix : cluster.sealedPrefixes()) {
+            cluster.forEachNamespace(
+                    prefix,
+                    (namespace, contents) -> isFound.set(isFound.get() || usesKey.test(namespace, contents.values())));
+        }
+        return isFound.get();
     }
 
     private static boolean isInHistory(ClusterClient cluster, SealKey key, String namespace) {
@@ -102,7 +105,7 @@ public record KeyFiles(Map<Path, SealKey> keys) {
                             .withIfKnown("pageBytes", ClusterClient.PAGE_BYTES)
                             .with("upTo", upTo.get()),
                     CommitPage.class);
-            if (isUsed(
+            if (isKeyOfAny(
                     key,
                     page.commits().stream()
                             .flatMap(commit -> commit.changes().stream())
@@ -114,7 +117,7 @@ public record KeyFiles(Map<Path, SealKey> keys) {
         return false;
     }
 
-    private static boolean isUsed(SealKey key, Stream<String> values) {
+    private static boolean isKeyOfAny(SealKey key, Stream<String> values) {
         return values.flatMap(value -> PublicSealKey.idOf(value).stream()).anyMatch(key.id()::equals);
     }
 

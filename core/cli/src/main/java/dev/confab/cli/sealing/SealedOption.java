@@ -39,7 +39,7 @@ public final class SealedOption {
                             + keys.get(0) + (keys.size() > 1 ? " and " + (keys.size() - 1) + " more" : "")
                             + " without decryption");
         } else {
-            new SealedTexts(cluster).moved(Map.of(namespace, values)).forEach(cluster.program()::warn);
+            new SealedTexts(cluster).moved(Map.of(namespace, values)).forEach(cluster.program()::warnAhead);
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.confab.cli.ClusterCommand;
 import dev.confab.cli.Report;
 import dev.confab.cli.Table;
 import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.message.AccessMessages.SealView;
 import dev.confab.internal.json.Json;
 import dev.confab.sealing.PublicSealKey;
 import java.util.ArrayList;
@@ -36,45 +37,85 @@ public final class SealingCommand extends ClusterCommand {
         Table table = new Table("PREFIX", "KEY", "SEALED", "PLAINTEXT", "ON OLD KEYS");
         List<Map<String, Object>> prefixes = new ArrayList<>();
         StringBuilder advice = new StringBuilder();
-        cluster.seals().forEach((prefix, key) -> {
-            Counts counts = new Counts(key);
+        for (SealView seal : cluster.sealsWithPending()) {
+            String prefix = seal.prefix();
+            Counts counts = new Counts(seal.keyId());
             cluster.forEachNamespace(
                     prefix, (namespace, contents) -> contents.values().values().forEach(counts::add));
-            table.row(prefix, key.id(), counts.sealed, counts.plaintext, counts.oldKeysText());
-            prefixes.add(Json.object(
-                    "prefix", prefix,
-                    "keyId", key.id(),
-                    "sealed", counts.sealed,
-                    "plaintext", counts.plaintext,
-                    "oldKeys", counts.oldKeys));
             if (counts.plaintext > 0 || !counts.oldKeys.isEmpty()) {
                 advice.append(SealingResealCommand.advice(prefix, !counts.oldKeys.isEmpty()));
             }
-        });
+            seal.pending().ifPresent(counts::addPending);
+            table.row(prefix, seal.keyId(), counts.sealed, counts.plaintext, counts.oldKeysText());
+            prefixes.add(Json.object(
+                    "prefix",
+                    prefix,
+                    "keyId",
+                    seal.keyId(),
+                    "sealed",
+                    counts.sealed,
+                    "plaintext",
+                    counts.plaintext,
+                    "oldKeys",
+                    counts.oldKeys,
+                    "pendingOnOldKeys",
+                    counts.pending,
+                    "complete",
+                    seal.pending().isPresent() && !seal.partial()));
+            warnOfOldKeys(seal, counts);
+        }
         return Report.done(table.toString(), Json.object("prefixes", prefixes)).with(advice.toString(), Map.of());
     }
 
-    /** The present values of a prefix, by how they are stored. */
+    private void warnOfOldKeys(SealView seal, Counts counts) {
+        if (seal.pending().isEmpty()) {
+            program()
+                    .warn("a node before 0.10.0 does not count the pending values of " + seal.prefix()
+                            + "; confab sealing reseal names those that need an old key");
+        } else if (counts.pending > 0) {
+            program()
+                    .warn(
+                            counts.pending + " of the values of " + seal.prefix()
+                                    + " on old keys are scheduled, beneath a temporary value"
+                                    + " or in a rollout; keep the old keys until these values have taken effect and you have resealed them");
+        }
+        if (seal.partial()) {
+            program()
+                    .warn("you may read only a part of " + seal.prefix() + ", so its other values may need an old key");
+        }
+    }
+
+    /** The values of a prefix, by how they are stored. Pending ones count only if they need an old key. */
     private static final class Counts {
 
-        private final PublicSealKey key;
-        private final SortedMap<String, Integer> oldKeys = new TreeMap<>();
+        private final String keyId;
+        private final SortedMap<String, Long> oldKeys = new TreeMap<>();
         private int sealed;
         private int plaintext;
+        private long pending;
 
-        Counts(PublicSealKey key) {
-            this.key = key;
+        Counts(String keyId) {
+            this.keyId = keyId;
         }
 
         void add(String stored) {
             Optional<String> id = PublicSealKey.idOf(stored);
             if (id.isEmpty()) {
                 plaintext++;
-            } else if (id.get().equals(key.id())) {
+            } else if (id.get().equals(keyId)) {
                 sealed++;
             } else {
-                oldKeys.merge(id.get(), 1, Integer::sum);
+                oldKeys.merge(id.get(), 1L, Long::sum);
             }
+        }
+
+        void addPending(Map<String, Long> byKeyId) {
+            byKeyId.forEach((id, count) -> {
+                if (!id.equals(keyId)) {
+                    oldKeys.merge(id, count, Long::sum);
+                    pending += count;
+                }
+            });
         }
 
         String oldKeysText() {

@@ -44,6 +44,12 @@ public final class RollbackCommand extends NamespaceWriteCommand {
     @Mixin
     private Approval approval = new Approval();
 
+    /** A label may need a key that nothing else has any more. */
+    @Override
+    protected KeyCheck keyCheck() {
+        return KeyCheck.ON_FAILURE;
+    }
+
     @Override
     protected Report run(ClusterClient cluster) {
         cluster.awaitHistory();

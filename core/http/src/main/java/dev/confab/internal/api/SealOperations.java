@@ -2,6 +2,7 @@ package dev.confab.internal.api;
 
 import dev.confab.ResealResult;
 import dev.confab.SealResult;
+import dev.confab.access.ExactRead;
 import dev.confab.access.Grant;
 import dev.confab.access.Right;
 import dev.confab.internal.api.message.AccessMessages.ResealView;
@@ -10,11 +11,16 @@ import dev.confab.internal.api.message.AccessMessages.SealBody;
 import dev.confab.internal.api.message.AccessMessages.SealList;
 import dev.confab.internal.api.message.AccessMessages.SealOutcome;
 import dev.confab.internal.api.message.AccessMessages.SealView;
+import dev.confab.internal.state.PendingValues;
 import dev.confab.internal.state.access.Grants;
+import dev.confab.internal.state.seal.Prefixes;
 import dev.confab.sealing.PublicSealKey;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Lists the sealed prefixes, seals one, and encrypts its present values. */
 final class SealOperations {
@@ -23,13 +29,32 @@ final class SealOperations {
 
     /** Those under which the caller may read something. */
     static Record list(Call call) {
-        List<Grant> grants = call.caller().grants(call.state());
+        boolean hasCounts = call.query().is("pending");
+        List<String> readable = Stream.concat(
+                        call.caller().grants(call.state()).stream().map(Grant::namespace),
+                        call.caller().exactReads(call.state()).stream().map(ExactRead::namespace))
+                .toList();
         return new SealList(call.state().seals().all().stream()
                 .filter(seal -> call.mayRead(seal.prefix())
-                        || grants.stream().anyMatch(grant -> Grants.covers(seal.prefix(), grant.namespace())))
+                        || readable.stream().anyMatch(namespace -> Grants.covers(seal.prefix(), namespace)))
                 .map(seal -> new SealView(
-                        seal.prefix(), seal.keyId(), Base64.getEncoder().encodeToString(seal.rawPublicKey())))
+                        seal.prefix(),
+                        seal.keyId(),
+                        Base64.getEncoder().encodeToString(seal.rawPublicKey()),
+                        hasCounts ? Optional.of(pending(call, seal.prefix())) : Optional.empty(),
+                        hasCounts && !call.mayReadBelow(seal.prefix())))
                 .toList());
+    }
+
+    /** By key id, how many of the readable values under a prefix are scheduled, beneath a temporary value, or candidates. */
+    private static Map<String, Long> pending(Call call, String prefix) {
+        Map<String, Long> counts = new TreeMap<>();
+        PendingValues.forEach(call.state(), (namespace, key, value, where) -> {
+            if (Prefixes.covers(prefix, namespace) && call.mayRead(namespace)) {
+                PublicSealKey.idOf(value).ifPresent(id -> counts.merge(id, 1L, Long::sum));
+            }
+        });
+        return counts;
     }
 
     static Record seal(Call call) {

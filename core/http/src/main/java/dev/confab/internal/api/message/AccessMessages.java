@@ -7,6 +7,7 @@ import dev.confab.access.Permission;
 import dev.confab.access.Right;
 import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
+import dev.confab.internal.json.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,12 @@ public interface AccessMessages {
 
     record SealList(List<SealView> prefixes) {}
 
-    record SealView(String prefix, String keyId, String publicKey) {}
+    record SealView(
+            String prefix,
+            String keyId,
+            String publicKey,
+            Optional<Map<String, Long>> pending,
+            @Json.Flag boolean partial) {}
 
     record AccessView(AccessMode mode, List<Grant> grants, List<ExactRead> exactReads) {}
 
