@@ -16,6 +16,10 @@ final class CommitText {
     /** The console puts this into a reason, to find its write if the answer is lost. */
     private static final Pattern CONSOLE_MARK = Pattern.compile("\\[console \\w+] ?");
 
+    /** A rollout's note is like {@code node a: a setting rejects pool: ...}, and the application's words at its end may quote any value. */
+    private static final Pattern WORDS_OF_APPLICATION =
+            Pattern.compile("(?s)(rollout r\\d\\S* \\w+, .*?; (?!by )[^:]*: [^:]*): .*");
+
     private CommitText() {}
 
     static Optional<String> of(Json commit, String proposalsRoot) {
@@ -29,6 +33,7 @@ final class CommitText {
             return Optional.empty();
         }
         String reason = CONSOLE_MARK.matcher(commit.text("reason")).replaceFirst("");
+        reason = WORDS_OF_APPLICATION.matcher(reason).replaceFirst("$1");
         return Optional.of("Revision " + commit.text("revision") + ": " + String.join("; ", clauses)
                 + (reason.isEmpty() ? "" : " (" + reason + ")"));
     }

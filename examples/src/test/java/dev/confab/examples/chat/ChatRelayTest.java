@@ -127,7 +127,14 @@ class ChatRelayTest {
         try (Confab application = Confab.start(
                         ConfabOptions.builder().node("app").seeds(listen).build())
                 .awaitReady(PATIENCE)) {
-            Setting<Integer> pool = application.map(ORDERS).setting("pool", Integer.class, 5);
+            Setting<Integer> pool = application
+                    .map(ORDERS)
+                    .setting(
+                            "pool",
+                            text -> {
+                                throw new IllegalArgumentException("cannot use " + text);
+                            },
+                            5);
             String id = confab.rollout()
                     .put(ORDERS, "pool", VALUE)
                     .to(Audience.nodes())
