@@ -15,7 +15,7 @@ final class ExtraFetches {
     private final Runnable afterFetch;
     private final AtomicBoolean isRefreshing = new AtomicBoolean();
 
-    /** @param afterFetch runs on the fetching thread. If a fetch takes a change between two polls, no poll ends for that change */
+    /** @param afterFetch runs on the fetching thread, to report a change that no poll will return */
     ExtraFetches(Fetcher fetcher, NodeThreads threads, Runnable afterFetch) {
         this.fetcher = fetcher;
         this.threads = threads;
