@@ -1,13 +1,12 @@
 package dev.confab.internal.api;
 
-import dev.confab.access.Grant;
-import dev.confab.history.HistoryRange;
 import dev.confab.internal.api.message.NodeMessages.AdoptionView;
 import dev.confab.internal.api.message.NodeMessages.ClientAdoptionView;
 import dev.confab.internal.api.message.NodeMessages.HiddenKeysView;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.usage.Answers;
 import dev.confab.internal.usage.Application;
+import dev.confab.internal.usage.KnownClient;
 import dev.confab.internal.usage.RestartSurvey;
 import dev.confab.internal.watch.AdoptionOfClients;
 import dev.confab.rollout.Adoption;
@@ -38,17 +37,22 @@ final class AdoptionOperation {
         // Before the wait too: a node that returns during it is not asked.
         Set<String> vanished = new TreeSet<>(call.confab().vanishedNodes());
         List<Adoption> answers = ask(call, time);
-        Adoption nodes = worst(call, answers);
-        Adoption clients = worst(call, answers.stream().map(Adoption::clients).toList());
         call.refreshWithoutTokenCheck(); // this node may have got the revisions only during the wait
+        Answers<List<PendingRestart>> running =
+                call.node().surveys().restarts(call::maySee).join();
+        ApplicationTexts texts = new ApplicationTexts(call, running.clients().all());
+        Adoption nodes = worst(
+                answers.stream().map(one -> withVisibleReasons(texts, one, "")).toList());
+        Adoption clients = worst(answers.stream()
+                .map(one -> withVisibleReasons(texts, one.clients(), KnownClient.SUFFIX))
+                .toList());
         vanished.addAll(call.confab().vanishedNodes());
         names(nodes).forEach(vanished::remove);
         Map<String, Set<String>> changed = HiddenKeyViews.changedKeys(call, Set.copyOf(revisions(call)));
         HiddenKeysView hidden = HiddenKeyViews.of(call, changed);
-        Answers<List<PendingRestart>> running =
-                call.node().surveys().restarts(call::maySee).join();
         List<PendingRestarts.Key> restarts = RestartSurvey.listed(running).keys().stream()
                 .filter(key -> call.mayRead(key.namespace()))
+                .map(texts::shown)
                 .toList();
         return new AdoptionView(
                 nodes.applied(),
@@ -70,22 +74,32 @@ final class AdoptionOperation {
                 view(clients, restarts));
     }
 
+    /** @param suffix {@link KnownClient#SUFFIX} if the adoption lists clients, else empty */
+    private static Adoption withVisibleReasons(ApplicationTexts texts, Adoption adoption, String suffix) {
+        if (adoption.rejecting().isEmpty()) {
+            return adoption;
+        }
+        List<String> changed = texts.namespacesOf(adoption.revision());
+        NavigableMap<String, String> rejecting = new TreeMap<>(adoption.rejecting());
+        rejecting.replaceAll((name, reason) -> texts.shown(name + suffix, changed, reason));
+        return new Adoption(
+                adoption.revision(),
+                adoption.isReached(),
+                adoption.applied(),
+                rejecting,
+                adoption.pending(),
+                adoption.silent());
+    }
+
     /** Combines the answers about several revisions; for each name the worst one counts. */
-    private static Adoption worst(Call call, List<Adoption> answers) {
+    private static Adoption worst(List<Adoption> answers) {
         Set<String> applied = new TreeSet<>();
         NavigableMap<String, String> rejecting = new TreeMap<>();
         Set<String> pending = new TreeSet<>();
         Set<String> silent = new TreeSet<>();
         for (Adoption adoption : answers) {
-            boolean showsReasons = adoption.rejecting().isEmpty() || mayReadCommit(call, adoption.revision());
             applied.addAll(adoption.applied());
-            adoption.rejecting()
-                    .forEach((node, reason) -> rejecting.putIfAbsent(
-                            node,
-                            showsReasons
-                                    ? reason
-                                    : "the reason needs READ on all that revision " + adoption.revision()
-                                            + " changed"));
+            adoption.rejecting().forEach(rejecting::putIfAbsent);
             pending.addAll(adoption.pending());
             silent.addAll(adoption.silent());
         }
@@ -163,17 +177,5 @@ final class AdoptionOperation {
                     "the parameter revision must be given 1 to " + Write.REVISIONS_MAX + " times, was " + texts.size());
         }
         return texts.stream().map(text -> Query.number("revision", text)).toList();
-    }
-
-    private static boolean mayReadCommit(Call call, long revision) {
-        if (call.mayRead(Grant.EVERYTHING) || !call.node().history().isOn()) {
-            return call.mayRead(Grant.EVERYTHING);
-        }
-        return call.confab().audit(HistoryRange.last(1).upTo(revision)).entries().stream()
-                .anyMatch(entry -> entry.isCommitted()
-                        && entry.revision() == revision
-                        && entry.changes().stream()
-                                .allMatch(change ->
-                                        change.namespace().isEmpty() || HistoryOperations.mayRead(call, change)));
     }
 }

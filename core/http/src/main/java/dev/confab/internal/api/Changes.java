@@ -53,19 +53,17 @@ final class Changes implements Poll {
         List<RecentCommit> commits = call.isOfThisEpoch(from) ? commitsAfter(from.revision()) : null;
         if (commits == null) {
             known = call.position();
-            return answer(from, () -> List.of(completeState()));
+            return sharedAnswer(from, () -> List.of(completeState()));
         }
         List<RecentCommit> page = firstPage(commits);
         if (page.size() < commits.size()) {
             known = call.position(page.get(page.size() - 1).revision());
-            return answer(from, () -> page.stream().map(this::event).toList());
+            return answer(from, page);
         }
         known = from.revision() > call.state().revision() ? from : call.position();
         boolean hasNews =
                 !commits.isEmpty() || connection != call.node().nodeHealth().connection();
-        return hasNews || isLast
-                ? answer(from, () -> commits.stream().map(this::event).toList())
-                : null;
+        return hasNews || isLast ? answer(from, commits) : null;
     }
 
     /** Those up to the call's state that changed a watched key; null if some are forgotten. */
@@ -105,10 +103,23 @@ final class Changes implements Poll {
         return commits.subList(0, count);
     }
 
-    private Response answer(Token from, Supplier<List<EventView>> events) {
+    /** Callers share a body only if they see the same reasons. Hiding a note only shortens a reason, so the lengths identify them. */
+    private Response answer(Token from, List<RecentCommit> commits) {
+        List<Integer> reasonLengths =
+                commits.stream().map(each -> reason(each.commit()).length()).toList();
+        return sharedAnswer(
+                List.of(from, reasonLengths),
+                () -> commits.stream().map(this::event).toList());
+    }
+
+    private String reason(Commit commit) {
+        return new ApplicationTexts(call).reasonOf(commit);
+    }
+
+    private Response sharedAnswer(Object cacheKey, Supplier<List<EventView>> events) {
         return call.shared(
                 Response.JSON,
-                List.of(from, known),
+                List.of(cacheKey, known),
                 () -> call.json(
                         new EventPage(known.toString(), call.state().seals().covers(namespace), events.get())));
     }
@@ -132,7 +143,7 @@ final class Changes implements Poll {
                 commit.revision(),
                 commit.time(),
                 Optional.of(commit.author()),
-                Optional.of(commit.reason()),
+                Optional.of(reason(commit)),
                 Optional.of(changes),
                 Optional.empty());
     }

@@ -112,8 +112,12 @@ final class HiddenKeyViews {
     }
 
     private static HiddenKey readable(Call call, HiddenKey key) {
-        return key.by().kind() == Hider.Kind.LAYER && !call.mayRead(key.by().name())
-                ? new HiddenKey(key.namespace(), key.key(), new Hider(Hider.Kind.LAYER, ""))
-                : key;
+        Hider by = key.by();
+        boolean isVisible = switch (by.kind()) {
+            case LAYER -> call.mayRead(by.name());
+            case KEY -> true; // of the same layer
+            default -> new ApplicationTexts(call).areVisible(List.of(key.namespace()));
+        };
+        return isVisible ? key : new HiddenKey(key.namespace(), key.key(), new Hider(by.kind(), ""));
     }
 }

@@ -50,7 +50,7 @@ final class HistoryOperations {
                         past.changes().stream()
                                 .map(step -> new ChangeView(step.key(), step.oldValue(), step.newValue())))) {
                     past.moves().forEach(move -> call.reserveEntries(move.keys().size()));
-                    commits.add(commit(past));
+                    commits.add(commit(call, past));
                 }
             });
             holes.addAll(page.holes());
@@ -66,13 +66,13 @@ final class HistoryOperations {
                 .toList();
     }
 
-    private static CommitView commit(PastCommit commit) {
+    private static CommitView commit(Call call, PastCommit commit) {
         return new CommitView(
                 commit.revision(),
                 commit.time(),
                 commit.author(),
                 commit.node(),
-                commit.reason(),
+                new ApplicationTexts(call).reasonOfCommit(commit.revision(), commit.reason()),
                 commit.rolledBackBy().stream().boxed().findFirst(),
                 commit.changes().stream()
                         .map(step -> new ChangeView(
@@ -106,7 +106,7 @@ final class HistoryOperations {
                             entry.time(),
                             entry.author(),
                             entry.node(),
-                            entry.reason(),
+                            new ApplicationTexts(call).reasonOfCommit(entry.revision(), entry.reason()),
                             changes,
                             moves(call, entry.revision(), changes)));
                 }
@@ -150,7 +150,7 @@ final class HistoryOperations {
     }
 
     /** Scheduled changes and rollouts have no namespace in the audit, since they may concern several. The grants and rollouts of a shared layer may concern other tenants. */
-    static boolean mayRead(Call call, AuditChange change) {
+    private static boolean mayRead(Call call, AuditChange change) {
         if (change.namespace().isEmpty() || SystemNamespaces.isReserved(change.namespace())) {
             return call.mayRead(Grant.EVERYTHING);
         }

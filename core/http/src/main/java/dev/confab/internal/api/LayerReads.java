@@ -14,6 +14,7 @@ import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.State;
 import dev.confab.model.Limit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class LayerReads {
                     return Optional.of(Reads.values(
                             call,
                             revision,
-                            () -> inOrder(merged(call, layers, 2)),
+                            () -> shown(call, merged(call, layers, 2)),
                             values -> new LayersView(
                                     call.readableNamespace(), layers.namespaces(), sealed(call, layers), values)));
                 },
@@ -59,6 +60,16 @@ final class LayerReads {
                         .keys()
                         .forEach(key -> keys.computeIfAbsent(key, absent -> origin(values, key))));
         return new OriginsView(call.readableNamespace(), layers.namespaces(), sealed(call, layers), keys);
+    }
+
+    /** Masks the values of sealed layers. {@link Masks} cannot, because the answer does not name each value's layer. */
+    private static Map<String, String> shown(Call call, LayeredValues merged) {
+        if (call.masks().isEmpty()) {
+            return inOrder(merged);
+        }
+        Map<String, String> values = new LinkedHashMap<>(inOrder(merged));
+        values.replaceAll((key, value) -> call.state().seals().covers(merged.layerNameOf(key)) ? Masks.SEALED : value);
+        return values;
     }
 
     private static Map<String, String> inOrder(LayeredValues merged) {

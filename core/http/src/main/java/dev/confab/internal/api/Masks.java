@@ -104,8 +104,9 @@ record Masks(Optional<String> revealed, Optional<String> revealedIn, Predicate<S
     }
 
     private Masks within(Map<?, ?> view) {
-        Masks flagged =
-                Objects.equals(view.get("sealed"), true) ? new Masks(revealed, revealedIn, hasSeal, true) : this;
+        boolean isOfSeal = Objects.equals(view.get("sealed"), true)
+                || (view.get("layer") instanceof String layer && hasSeal.test(layer));
+        Masks flagged = isOfSeal ? new Masks(revealed, revealedIn, hasSeal, true) : this;
         return view.get("namespace") instanceof String namespace ? flagged.in(namespace) : flagged;
     }
 

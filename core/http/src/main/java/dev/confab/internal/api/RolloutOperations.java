@@ -29,6 +29,7 @@ import dev.confab.internal.state.rollout.RolloutCommands;
 import dev.confab.internal.state.rollout.RolloutNotes;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.internal.usage.KnownClient;
 import dev.confab.model.Outcome;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Evidence;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -111,19 +113,29 @@ final class RolloutOperations {
     }
 
     static Record evidence(Call call) {
-        RolloutEvidence found =
-                call.node().surveys().evidence(readable(call).id()).join();
+        RolloutRecord rollout = readable(call);
+        RolloutEvidence found = call.node().surveys().evidence(rollout.id()).join();
+        List<RolloutEvidence.ClientFinding> findings = found.clients(call::maySee);
+        ApplicationTexts texts = new ApplicationTexts(
+                call,
+                findings.stream().map(RolloutEvidence.ClientFinding::client).toList());
         Evidence evidence = found.holders(call::maySee);
-        List<RolloutClient> clients = found.clients(call::maySee).stream()
+        SortedMap<String, String> unwell = new TreeMap<>(evidence.unwell());
+        unwell.replaceAll((name, fault) -> texts.shown(name, rollout.namespaces(), fault));
+        List<RolloutClient> clients = findings.stream()
                 .map(one -> new RolloutClient(
-                        one.alias(), one.client().name(), one.client().principal(), one.isHolder(), one.reason()))
+                        one.alias(),
+                        one.client().name(),
+                        one.client().principal(),
+                        one.isHolder(),
+                        texts.shown(one.client().name() + KnownClient.SUFFIX, rollout.namespaces(), one.reason())))
                 .toList();
         call.reserveEntries(clients.size());
         Map<String, Long> wellMillis = new TreeMap<>();
         evidence.well().forEach((node, time) -> wellMillis.put(node, time.toMillis()));
         return new EvidenceView(
                 wellMillis,
-                evidence.unwell(),
+                unwell,
                 List.copyOf(evidence.pending()),
                 List.copyOf(evidence.silent()),
                 Optional.of(clients).filter(all -> !all.isEmpty()));
@@ -230,9 +242,13 @@ final class RolloutOperations {
         return rollout;
     }
 
-    /** The candidates are compared as they are stored. A note may quote a value of any of its namespaces, and the reason to leave out a node may name one. */
+    /** The candidates are compared as they are stored. The reason to leave out a node may name any of its namespaces. */
     private static RolloutView view(Call call, RolloutStatus rollout) {
         boolean readsAll = rollout.namespaces().stream().allMatch(call::mayRead);
+        ApplicationTexts texts = new ApplicationTexts(call);
+        boolean showsNote = texts.areVisible(rollout.namespaces(), rollout.revision());
+        String why = texts.areVisible(rollout.namespaces()) ? Masks.SEALED : ApplicationTexts.WITHHELD;
+        String placeholder = readsAll && !rollout.note().isEmpty() ? why : "";
         State state = call.state();
         List<DifferenceView> differences = rollout.namespaces().stream()
                 .filter(namespace -> call.mayRead(namespace)
@@ -254,8 +270,8 @@ final class RolloutOperations {
                 rollout.started(),
                 rollout.reason(),
                 rollout.revision(),
-                readsAll ? rollout.note() : "",
-                readsAll ? rollout.toString() : "rollout " + rollout.id() + ", " + rollout.progress(),
+                showsNote ? rollout.note() : placeholder,
+                showsNote ? rollout.toString() : "rollout " + rollout.id() + ", " + rollout.progress(),
                 differences,
                 rollout.nodes(),
                 rollout.cutOffHolders(),

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Keys of a namespace that one kind of source hides on the same nodes. Immutable.
  *
  * @param cause such as {@code layer} or {@code variable}
- * @param keys each with the name of what hides it; that is empty for a layer that the caller may not read
+ * @param keys each with the name of what hides it; that is empty if the caller may not see it
  */
 public record HiddenView(String namespace, String cause, Map<String, String> keys, List<String> nodes) {
 
@@ -69,12 +69,19 @@ public record HiddenView(String namespace, String cause, Map<String, String> key
         for (HiddenView view : views) {
             view.keys.forEach((key, name) -> {
                 keys.add(isOneNamespace ? key : key + " of " + view.namespace);
-                hiders.add(name.isEmpty() ? "a layer that you may not read" : "the " + view.cause + " " + name);
+                hiders.add(hider(view.cause, name));
             });
             nodes.addAll(view.nodes);
         }
         return NameList.of(keys) + (keys.size() == 1 ? singular : plural) + NameList.of(hiders) + " on "
                 + counted(nodes) + ": " + NameList.of(nodes);
+    }
+
+    private static String hider(String cause, String name) {
+        if (name.isEmpty()) {
+            return (cause.matches("[aeiou].*") ? "an " : "a ") + cause + " that you may not read";
+        }
+        return "the " + cause + " " + name;
     }
 
     private static String counted(Set<String> names) {

@@ -31,6 +31,16 @@ public final class RestartMark {
         return file + NOT_RUNNING;
     }
 
+    /** Keeps only the mark, for a reader who may not learn of that application's beans. */
+    public static String withoutName(String bean) {
+        if (!mayHelp(bean)) {
+            return withoutEffect("the application does not take it");
+        } else if (isNotRunning(bean)) {
+            return notRunning("a file");
+        }
+        return isCertain(bean) ? "a bean" : possibly("a bean");
+    }
+
     public static boolean isNotRunning(String bean) {
         return bean.endsWith(NOT_RUNNING);
     }
