@@ -22,7 +22,7 @@ final class Routes {
             Route.json("GET /v1/arrival", "revision wait namespace", BLOCKING, RevisionUptake::of),
             Route.json("GET /v1/uptake/{namespace}", "layer", BLOCKING, NamespaceUptake::of),
             Route.json("POST /v1/client-reports", "", REPORT, ClientOperations::report),
-            Route.tagged("/v1/sealing", "pending", BLOCKING, SealOperations::list),
+            Route.tagged("/v1/sealing", "pending", MEMORY, SealOperations::list),
             Route.direct("PUT /v1/sealing/{namespace}", "", WITH_BODY, SealOperations::seal),
             Route.direct("POST /v1/reseals/{namespace}", "", BLOCKING, SealOperations::reseal),
             Route.json("GET /v1/access", "", MEMORY, AccessOperations::read),

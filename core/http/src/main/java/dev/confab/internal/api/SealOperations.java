@@ -13,9 +13,10 @@ import dev.confab.internal.api.message.AccessMessages.SealOutcome;
 import dev.confab.internal.api.message.AccessMessages.SealView;
 import dev.confab.internal.state.PendingValues;
 import dev.confab.internal.state.access.Grants;
-import dev.confab.internal.state.seal.Prefixes;
+import dev.confab.internal.state.seal.Seal;
 import dev.confab.sealing.PublicSealKey;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ final class SealOperations {
     /** Those under which the caller may read something. */
     static Record list(Call call) {
         boolean hasCounts = call.query().is("pending");
+        Map<String, Map<String, Long>> pending = hasCounts ? pendingByPrefix(call) : Map.of();
         List<String> readable = Stream.concat(
                         call.caller().grants(call.state()).stream().map(Grant::namespace),
                         call.caller().exactReads(call.state()).stream().map(ExactRead::namespace))
@@ -41,17 +43,19 @@ final class SealOperations {
                         seal.prefix(),
                         seal.keyId(),
                         Base64.getEncoder().encodeToString(seal.rawPublicKey()),
-                        hasCounts ? Optional.of(pending(call, seal.prefix())) : Optional.empty(),
+                        hasCounts ? Optional.of(pending.getOrDefault(seal.prefix(), Map.of())) : Optional.empty(),
                         hasCounts && !call.mayReadBelow(seal.prefix())))
                 .toList());
     }
 
-    /** By key id, how many of the readable values under a prefix are scheduled, beneath a temporary value, or candidates. */
-    private static Map<String, Long> pending(Call call, String prefix) {
-        Map<String, Long> counts = new TreeMap<>();
+    /** By prefix and key id, how many readable values are scheduled, beneath a temporary value, or candidates. */
+    private static Map<String, Map<String, Long>> pendingByPrefix(Call call) {
+        Map<String, Map<String, Long>> counts = new HashMap<>();
         PendingValues.forEach(call.state(), (namespace, key, value, where) -> {
-            if (Prefixes.covers(prefix, namespace) && call.mayRead(namespace)) {
-                PublicSealKey.idOf(value).ifPresent(id -> counts.merge(id, 1L, Long::sum));
+            Seal seal = call.state().seals().of(namespace);
+            if (seal != null && call.mayRead(namespace)) {
+                Map<String, Long> byKeyId = counts.computeIfAbsent(seal.prefix(), first -> new TreeMap<>());
+                PublicSealKey.idOf(value).ifPresent(id -> byKeyId.merge(id, 1L, Long::sum));
             }
         });
         return counts;
