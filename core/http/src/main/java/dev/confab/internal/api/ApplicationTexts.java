@@ -2,6 +2,7 @@ package dev.confab.internal.api;
 
 import dev.confab.access.Grant;
 import dev.confab.history.AuditChange;
+import dev.confab.history.AuditEntry;
 import dev.confab.history.HistoryRange;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Decides which texts of applications and their checks a caller may see: rejections, faults, notes of rollouts, and the names of beans and
@@ -109,6 +111,11 @@ final class ApplicationTexts {
                         .toList());
     }
 
+    /** As the other, for a commit that was read already. */
+    String reasonOf(AuditEntry commit) {
+        return reasonOfCommit(commit.revision(), commit.reason(), () -> namespacesOf(Stream.of(commit)));
+    }
+
     private String reasonOfCommit(long revision, String reason, Supplier<List<String>> namespaces) {
         Matcher summary = BEFORE_NOTE.matcher(reason);
         return !summary.find() || areVisible(namespaces.get(), revision) ? reason : reason.substring(0, summary.end());
@@ -116,18 +123,20 @@ final class ApplicationTexts {
 
     /** The namespaces that a commit has changed; everything if they are not known. May block on the disk. */
     List<String> namespacesOf(long revision) {
-        List<String> everything = List.of(Grant.EVERYTHING);
         if ((call.mayRead(Grant.EVERYTHING) && call.masks().isEmpty())
                 || !call.node().history().isOn()) {
-            return everything;
+            return List.of(Grant.EVERYTHING);
         }
-        List<String> changed = call.confab().audit(HistoryRange.last(1).upTo(revision)).entries().stream()
-                .filter(entry -> entry.isCommitted() && entry.revision() == revision)
-                .flatMap(entry -> entry.changes().stream())
+        return namespacesOf(call.confab().audit(HistoryRange.last(1).upTo(revision)).entries().stream()
+                .filter(entry -> entry.isCommitted() && entry.revision() == revision));
+    }
+
+    private static List<String> namespacesOf(Stream<AuditEntry> commits) {
+        List<String> changed = commits.flatMap(entry -> entry.changes().stream())
                 .map(AuditChange::namespace)
                 .filter(namespace -> !namespace.isEmpty())
                 .distinct()
                 .toList();
-        return changed.isEmpty() ? everything : changed;
+        return changed.isEmpty() ? List.of(Grant.EVERYTHING) : changed;
     }
 }

@@ -106,7 +106,7 @@ final class HistoryOperations {
                             entry.time(),
                             entry.author(),
                             entry.node(),
-                            new ApplicationTexts(call).reasonOfCommit(entry.revision(), entry.reason()),
+                            new ApplicationTexts(call).reasonOf(entry),
                             changes,
                             moves(call, entry.revision(), changes)));
                 }
