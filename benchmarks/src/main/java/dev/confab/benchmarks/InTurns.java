@@ -2,6 +2,8 @@ package dev.confab.benchmarks;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.Constructor;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -24,6 +26,8 @@ import java.util.stream.DoubleStream;
 final class InTurns implements Harness {
 
     private static final Duration TURN = Duration.ofMillis(50);
+    private static final int WARM_UP_SPANS_PER_RUN = 10;
+    private static final double IDLE_SHARE_MAX = 0.05;
 
     private final Class<? extends Figures> type;
 
@@ -79,7 +83,7 @@ final class InTurns implements Harness {
             List<ToDoubleFunction<Duration>> figure = releases.stream()
                     .map(release -> Objects.requireNonNull(release.get(what)))
                     .toList();
-            var unused = rounds(figure, scale.span(), 1); // warms up
+            warmUp(figure, scale);
             List<double[]> rounds = rounds(figure, scale.span().multipliedBy(scale.runs()), scale.runs());
             rows.add(new Row(
                     what,
@@ -87,6 +91,19 @@ final class InTurns implements Harness {
                     releases.size() == 1 ? "" : comparison(rounds)));
         }
         return rows;
+    }
+
+    /** Runs until the JIT is nearly idle. Before that, a ratio shows which release it has compiled first. */
+    private static void warmUp(List<ToDoubleFunction<Duration>> figure, Scale scale) {
+        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        long endNanos = System.nanoTime() + scale.span().toNanos() * scale.runs() * WARM_UP_SPANS_PER_RUN;
+        double busyShare;
+        do {
+            long beginNanos = System.nanoTime();
+            long compiledMillis = compiler.getTotalCompilationTime();
+            var unused = rounds(figure, scale.span(), 1);
+            busyShare = (compiler.getTotalCompilationTime() - compiledMillis) * 1e6 / (System.nanoTime() - beginNanos);
+        } while (busyShare > IDLE_SHARE_MAX && System.nanoTime() - endNanos < 0);
     }
 
     /** Returns the figure of each release in each round. The releases take turns at being first. */
