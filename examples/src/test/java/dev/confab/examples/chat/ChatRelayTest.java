@@ -132,7 +132,7 @@ class ChatRelayTest {
                     .setting(
                             "pool",
                             text -> {
-                                throw new IllegalArgumentException("cannot use " + text);
+                                throw new IllegalArgumentException(text + " conflicts with another-value");
                             },
                             5);
             String id = confab.rollout()
@@ -149,7 +149,7 @@ class ChatRelayTest {
                     .singleElement()
                     .asString()
                     .contains(": rollout " + id + " was aborted in prod/orders (", "pool")
-                    .doesNotContain(VALUE);
+                    .doesNotContain(VALUE, "another-value");
             assertThat(pool.get()).isEqualTo(5);
         }
     }
