@@ -224,32 +224,8 @@ final class BadNodeRuleTest {
     /** Returns its address. */
     private String startNginx() throws IOException {
         String address = FreePorts.address();
-        String manual = Files.readString(Path.of("../../docs/reference/clients.md"))
-                .replaceFirst("(?s).*```nginx(.*?)```.*", "$1")
-                .replace("listen 7602", "listen " + address)
-                .replace("config.acme.example", "localhost")
-                .replace("/etc/confab/authority.pem", TestAuthority.authority().toString())
-                .replace(
-                        "/etc/confab/api.pem",
-                        TestAuthority.certificate("localhost").toString())
-                .replace("/etc/confab/api.key", TestAuthority.key("localhost").toString());
-        for (int i = 0; i < NODES; i++) {
-            manual = manual.replace(
-                    "10.0.0." + (i + 1) + ":7602", machines.get(i).address());
-        }
-        Path file = Files.writeString(home.resolve("nginx.conf"), """
-                daemon off; master_process off; user root; pid pid; error_log stderr;
-                events {}
-                http {
-                  access_log off;
-                  client_body_temp_path 1; proxy_temp_path 2; fastcgi_temp_path 3; uwsgi_temp_path 4; scgi_temp_path 5;
-                  MANUAL
-                }
-                """.replace("MANUAL", manual));
-        Process nginx = new ProcessBuilder("nginx", "-p", home.toString(), "-c", file.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(home.resolve("nginx.log").toFile())
-                .start();
+        Process nginx = Nginx.startAsInTheManual(
+                home, address, machines.stream().map(TcpRelay::address).toList());
         started.add(0, () -> nginx.destroyForcibly().waitFor());
         return address;
     }

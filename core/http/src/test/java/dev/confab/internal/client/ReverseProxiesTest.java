@@ -45,20 +45,12 @@ final class ReverseProxiesTest {
     @Test
     void shouldFollowThroughNginxUnderAPath() throws IOException {
         Programs.assumeRuns("nginx", "-v");
-        Path file = write("nginx.conf", """
-                daemon off; master_process off; user root; pid HOME/pid; error_log stderr;
-                events {}
-                http {
-                  access_log off;
-                  client_body_temp_path HOME/1; proxy_temp_path HOME/2; fastcgi_temp_path HOME/3;
-                  uwsgi_temp_path HOME/4; scgi_temp_path HOME/5;
-                  server {
-                    listen 127.0.0.1:PROXY_PORT ssl; ssl_certificate CERT_FILE; ssl_certificate_key KEY_FILE;
-                    location /confab/ { proxy_pass http://127.0.0.1:API_PORT/; }
-                  }
+        proxies.add(Nginx.start(home, fillIn("""
+                server {
+                  listen 127.0.0.1:PROXY_PORT ssl; ssl_certificate CERT_FILE; ssl_certificate_key KEY_FILE;
+                  location /confab/ { proxy_pass http://127.0.0.1:API_PORT/; }
                 }
-                """);
-        start("nginx", "-p", home.toString(), "-c", file.toString());
+                """)));
 
         assertFollowsAt("/confab");
     }
@@ -85,28 +77,7 @@ final class ReverseProxiesTest {
     @Test
     void shouldFollowThroughTheManualsNginxWithACertificateFromAnAuthority() throws IOException {
         Programs.assumeRuns("nginx", "-v");
-        String manual = Files.readString(Path.of("../../docs/reference/clients.md"))
-                .replaceFirst("(?s).*```nginx(.*?)```.*", "$1")
-                .replaceAll("server 10.0.0.[23]:7602;", "")
-                .replace("10.0.0.1:7602", "127.0.0.1:API_PORT")
-                .replace("listen 7602", "listen 127.0.0.1:PROXY_PORT")
-                .replace("config.acme.example", "localhost")
-                .replace("/etc/confab/api.pem", "CERT_FILE")
-                .replace("/etc/confab/api.key", "KEY_FILE")
-                .replace("/etc/confab/authority.pem", TestAuthority.authority().toString());
-        start(
-                "nginx",
-                "-p",
-                home.toString(),
-                "-c",
-                write("nginx.conf", """
-                daemon off; master_process off; user root; pid HOME/pid; error_log stderr;
-                events {}
-                http {
-                  access_log off;
-                  client_body_temp_path HOME/1; proxy_temp_path HOME/2; fastcgi_temp_path HOME/3;
-                  uwsgi_temp_path HOME/4; scgi_temp_path HOME/5;
-                """ + manual + "}").toString());
+        proxies.add(Nginx.startAsInTheManual(home, "127.0.0.1:" + proxyPort, List.of("127.0.0.1:" + apiPort)));
 
         assertIdleClientKeepsItsConnections();
     }
@@ -198,15 +169,15 @@ final class ReverseProxiesTest {
     }
 
     private Path write(String name, String text) throws IOException {
-        return Files.writeString(
-                home.resolve(name),
-                text.replace("PROXY_PORT", String.valueOf(proxyPort))
-                        .replace("API_PORT", String.valueOf(apiPort))
-                        .replace("HOME", home.toString())
-                        .replace(
-                                "CERT_FILE",
-                                TestAuthority.certificate("localhost").toString())
-                        .replace("KEY_FILE", TestAuthority.key("localhost").toString()));
+        return Files.writeString(home.resolve(name), fillIn(text));
+    }
+
+    private String fillIn(String text) {
+        return text.replace("PROXY_PORT", String.valueOf(proxyPort))
+                .replace("API_PORT", String.valueOf(apiPort))
+                .replace("HOME", home.toString())
+                .replace("CERT_FILE", TestAuthority.certificate("localhost").toString())
+                .replace("KEY_FILE", TestAuthority.key("localhost").toString());
     }
 
     private void start(String... command) throws IOException {
