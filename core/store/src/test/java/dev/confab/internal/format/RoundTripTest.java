@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.format.ConfigFormat;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -228,5 +232,21 @@ class RoundTripTest {
     private static String pick(SplittableRandom random, String[] texts) {
         // The first few often, so that keys meet.
         return texts[random.nextInt(random.nextBoolean() ? 2 : texts.length)];
+    }
+
+    @ParameterizedTest
+    @EnumSource(ConfigFormat.class)
+    void shouldWriteAnyOrderSoThatItIsReadBack(ConfigFormat format) {
+        List<String> keys = new ArrayList<>(List.of(
+                "a a.b a.b.c a.d.x a.d.y a-b l[0] l[1].x l[1].y l[2] m[/**] m[/a] n.p.q n.p.r n.s z".split(" ")));
+        for (int seed = 0; seed < 100; seed++) {
+            Map<String, String> values = new LinkedHashMap<>();
+            keys.forEach(key -> values.put(key, key));
+
+            assertThat(format.parse("export", format.renderInOrder(values), Set.of()))
+                    .as("seed %d", seed)
+                    .containsExactlyEntriesOf(values);
+            Collections.shuffle(keys, new Random(seed));
+        }
     }
 }

@@ -8,7 +8,6 @@ import dev.confab.access.Grant;
 import dev.confab.access.Quota;
 import dev.confab.access.Quota.Resource;
 import dev.confab.access.Right;
-import dev.confab.format.ConfigFormat;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.access.Grants;
 import dev.confab.internal.state.quota.Census;
@@ -17,7 +16,6 @@ import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -28,7 +26,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** How the order of a file is stored, and what the voters make of it. */
 final class KeyOrderTest {
@@ -164,22 +161,6 @@ final class KeyOrderTest {
         client.send(Client.update(new Operation.Put(RECORDS, "c", "\nb"), new Operation.Put(RECORDS, "b", "b")));
 
         assertThat(order()).isEqualTo("c b a");
-    }
-
-    @ParameterizedTest
-    @EnumSource(ConfigFormat.class)
-    void shouldWriteAnyOrderSoThatItIsReadBack(ConfigFormat format) {
-        List<String> keys = new ArrayList<>(List.of(
-                "a a.b a.b.c a.d.x a.d.y a-b l[0] l[1].x l[1].y l[2] m[/**] m[/a] n.p.q n.p.r n.s z".split(" ")));
-        for (int seed = 0; seed < 100; seed++) {
-            Map<String, String> values = new LinkedHashMap<>();
-            keys.forEach(key -> values.put(key, key));
-
-            assertThat(format.parse("export", format.renderInOrder(values), Set.of()))
-                    .as("seed %d", seed)
-                    .containsExactlyEntriesOf(values);
-            Collections.shuffle(keys, new Random(seed));
-        }
     }
 
     private Command file(ImportMode mode, String keys) {
