@@ -23,7 +23,10 @@
   <modules>
     <module>gossip</module>
     <module>core/parts</module>
-    <module>core/store</module>
+    <module>core/state</module>
+    <module>core/replica</module>
+    <module>core/history</module>
+    <module>core/files</module>
     <module>core/raft</module>
     <module>core/node</module>
     <module>core/http</module>

@@ -29,7 +29,22 @@
     <!-- Shaded into the jar, with the engine that they bring, and left out of the published POM. -->
     <dependency>
       <groupId>dev.confab.parts</groupId>
-      <artifactId>confab-store</artifactId>
+      <artifactId>confab-state</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.confab.parts</groupId>
+      <artifactId>confab-replica</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.confab.parts</groupId>
+      <artifactId>confab-history</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.confab.parts</groupId>
+      <artifactId>confab-files</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -221,7 +236,9 @@
             </goals>
             <configuration>
               <sources>
-                <source>store/src/fixtures/java</source>
+                <source>state/src/fixtures/java</source>
+                <source>replica/src/fixtures/java</source>
+                <source>history/src/fixtures/java</source>
                 <source>raft/src/fixtures/java</source>
                 <source>node/src/fixtures/java</source>
               </sources>
@@ -482,7 +499,16 @@
                   <directory>src/main/resources</directory>
                 </resource>
                 <resource>
-                  <directory>store/src/main/java</directory>
+                  <directory>state/src/main/java</directory>
+                </resource>
+                <resource>
+                  <directory>replica/src/main/java</directory>
+                </resource>
+                <resource>
+                  <directory>history/src/main/java</directory>
+                </resource>
+                <resource>
+                  <directory>files/src/main/java</directory>
                 </resource>
                 <resource>
                   <directory>raft/src/main/java</directory>

@@ -119,7 +119,9 @@
             <configuration>
               <sources>
                 <source>../src/test/java</source>
-                <source>../store/src/fixtures/java</source>
+                <source>../state/src/fixtures/java</source>
+                <source>../replica/src/fixtures/java</source>
+                <source>../history/src/fixtures/java</source>
                 <source>../raft/src/fixtures/java</source>
                 <source>../node/src/fixtures/java</source>
               </sources>

@@ -59,7 +59,8 @@
             </goals>
             <configuration>
               <sources>
-                <source>../store/src/fixtures/java</source>
+                <source>../state/src/fixtures/java</source>
+                <source>../replica/src/fixtures/java</source>
                 <source>../node/src/fixtures/java</source>
               </sources>
             </configuration>

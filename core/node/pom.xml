@@ -26,6 +26,16 @@
   <dependencies>
     <dependency>
       <groupId>dev.confab.parts</groupId>
+      <artifactId>confab-history</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.confab.parts</groupId>
+      <artifactId>confab-files</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.confab.parts</groupId>
       <artifactId>confab-raft</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -79,7 +89,9 @@
             </goals>
             <configuration>
               <sources>
-                <source>../store/src/fixtures/java</source>
+                <source>../state/src/fixtures/java</source>
+                <source>../replica/src/fixtures/java</source>
+                <source>../history/src/fixtures/java</source>
                 <source>../raft/src/fixtures/java</source>
                 <source>src/fixtures/java</source>
               </sources>

@@ -15,7 +15,7 @@
   <artifactId>confab-parts</artifactId>
   <packaging>pom</packaging>
   <name>Confab Parts</name>
-  <description>The parent of the five modules that make up the jar of confab-core. None of them is published.</description>
+  <description>The parent of the modules that make up the jar of confab-core. None of them is published.</description>
 
   <properties>
     <confab.module>dev.confab.parts</confab.module>

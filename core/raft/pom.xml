@@ -24,7 +24,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.confab.parts</groupId>
-      <artifactId>confab-store</artifactId>
+      <artifactId>confab-state</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>
@@ -79,7 +79,7 @@
             </goals>
             <configuration>
               <sources>
-                <source>../store/src/fixtures/java</source>
+                <source>../state/src/fixtures/java</source>
                 <source>src/fixtures/java</source>
               </sources>
             </configuration>

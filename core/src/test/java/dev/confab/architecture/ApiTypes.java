@@ -18,7 +18,15 @@ final class ApiTypes {
     private ApiTypes() {}
 
     static List<Class<?>> all() {
-        return Stream.of("gossip", "core/store", "core/node", "core/http", "core/spring")
+        return Stream.of(
+                        "gossip",
+                        "core/state",
+                        "core/replica",
+                        "core/history",
+                        "core/files",
+                        "core/node",
+                        "core/http",
+                        "core/spring")
                 .flatMap(ApiTypes::topLevelTypes)
                 .flatMap(ApiTypes::visibleTypes)
                 .toList();

@@ -25,7 +25,10 @@ class LayeringTest {
         // given
         List<Source> sources = Stream.of(
                         "gossip",
-                        "core/store",
+                        "core/state",
+                        "core/replica",
+                        "core/history",
+                        "core/files",
                         "core/raft",
                         "core/node",
                         "core/http",

@@ -1,0 +1,83 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.confab.parts</groupId>
+    <artifactId>confab-parts</artifactId>
+    <version>0.10.0</version>
+    <relativePath>../parts/pom.xml</relativePath>
+  </parent>
+
+  <artifactId>confab-history</artifactId>
+  <name>Confab History</name>
+  <description>Earlier revisions, and backups.</description>
+
+  <properties>
+    <confab.desugar.phase>process-test-classes</confab.desugar.phase>
+    <confab.tests.forks>2</confab.tests.forks>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.confab.parts</groupId>
+      <artifactId>confab-replica</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sts</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>url-connection-client</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- The stress tests need the optimizing compiler, which finds other races. It takes the second core. -->
+            <id>slow</id>
+            <configuration>
+              <argLine>${confab.tests.jvm} -XX:TieredStopAtLevel=4</argLine>
+              <forkCount>1</forkCount>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fixtures</id>
+            <goals>
+              <goal>add-test-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>../state/src/fixtures/java</source>
+                <source>../replica/src/fixtures/java</source>
+                <source>src/fixtures/java</source>
+              </sources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+</project>
