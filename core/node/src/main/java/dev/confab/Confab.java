@@ -22,6 +22,7 @@ import dev.confab.internal.node.MetricsAccess;
 import dev.confab.internal.node.NettyVersions;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.node.Packaging;
 import dev.confab.internal.node.Recoverer;
 import dev.confab.internal.node.Restorer;
 import dev.confab.internal.replica.Bundle;
@@ -154,6 +155,7 @@ public final class Confab implements AutoCloseable {
     }
 
     private static Confab start(ConfabOptions options, Function<NodeOptions, Node> startNode, boolean hasBeans) {
+        Packaging.requireIntact();
         ClientSettings client = options.client();
         if (client != null) {
             return new Confab(options, Client.start(options.node(), client, hasBeans), null);
@@ -165,6 +167,7 @@ public final class Confab implements AutoCloseable {
         if (options.statusPage() == null && options.httpApi() == null) {
             return new Confab(options, startNode.apply(options.node()), null);
         }
+        Packaging.requireCore("a status page or an HTTP API");
         FrontEnds frontEnds = FrontEnds.load();
         try {
             frontEnds.listen(options.statusPage(), options.httpApi());

@@ -7,6 +7,8 @@ import java.net.URL;
 import java.net.URLConnection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds jars of Netty 4.1 and 4.2 on one class path. Without a BOM, a build tool chooses the version of each jar separately, so adding Confab
@@ -26,6 +29,9 @@ public final class NettyVersions {
 
     /** Of the class path that Confab is on. */
     public static final NettyVersions OWN = new NettyVersions(NettyVersions.class.getClassLoader());
+
+    /** Causes can form a cycle. */
+    private static final int CAUSES_MAX = 32;
 
     private static final String VERSION = ".version";
     private static final Log LOG = Log.of(NettyVersions.class);
@@ -80,20 +86,30 @@ public final class NettyVersions {
     /**
      * Runs the start of a node, and warns of a mix before the first one.
      *
-     * @throws IllegalStateException with the remedy, if there is a mix and a class cannot be linked
+     * @throws IllegalStateException with the remedy, if a class cannot be linked because of a mix
      */
     public <T> T checkAndRun(Supplier<T> start) {
-        if (!isMixed()) {
-            return start.get();
-        }
-        if (!hasWarned.getAndSet(true)) {
-            LOG.warn("{}", advice());
+        if (isMixed() && !hasWarned.getAndSet(true)) {
+            LOG.warn("{}", advice(jarsByVersion));
         }
         try {
             return start.get();
         } catch (LinkageError e) {
-            throw new IllegalStateException(advice(), e);
+            if (isMixed()) {
+                throw new IllegalStateException(advice(jarsByVersion), e);
+            }
+            throw new IllegalStateException(advice(mismatchInNetty(e).orElseThrow(() -> e)), e);
         }
+    }
+
+    /** In a fat jar, nothing but such a failure shows a mix. */
+    private static Optional<Throwable> mismatchInNetty(LinkageError failure) {
+        return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .filter(cause ->
+                        cause instanceof IncompatibleClassChangeError || cause instanceof ClassNotFoundException)
+                .filter(cause -> String.valueOf(cause.getMessage()).contains("io.netty."))
+                .findFirst();
     }
 
     private boolean isMixed() {
@@ -101,9 +117,9 @@ public final class NettyVersions {
                 && !jarsByVersion.firstKey().regionMatches(0, jarsByVersion.lastKey(), 0, "4.1.".length());
     }
 
-    private String advice() {
+    private static String advice(Object found) {
         return "the class path mixes versions of Netty that do not work together, which can also break the application's own clients and"
                 + " servers. Confab brings 4.2 and also works with 4.1: import io.netty:netty-bom in the version that the application"
-                + " had without Confab (in Gradle as enforcedPlatform). Found: " + jarsByVersion;
+                + " had without Confab (in Gradle as enforcedPlatform). Found: " + found;
     }
 }

@@ -52,6 +52,22 @@ final class NettyVersionsTest {
                 .isInstanceOf(NoSuchMethodError.class);
     }
 
+    @Test
+    void shouldNameTheRemedyIfNettyDoesNotLinkInAFatJar() throws IOException {
+        NettyVersions fatJar = of(jar("application", "netty-common", "4.1.110.Final"));
+        var method = new NoSuchMethodError("'boolean io.netty.util.internal.PlatformDependent.hasVarHandle()'");
+        var type = new NoClassDefFoundError("io/netty/util/concurrent/ThreadAwareExecutor");
+        type.initCause(new ClassNotFoundException("io.netty.util.concurrent.ThreadAwareExecutor"));
+
+        for (LinkageError failure : List.of(method, type, new ExceptionInInitializerError(method))) {
+            assertThatThrownBy(() -> fatJar.checkAndRun(() -> {
+                        throw failure;
+                    }))
+                    .hasMessageContainingAll("netty-bom", "io.netty.util.")
+                    .hasCause(failure);
+        }
+    }
+
     private static String failToLink() {
         throw new NoSuchMethodError("on purpose");
     }

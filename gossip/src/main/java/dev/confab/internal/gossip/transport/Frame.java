@@ -213,7 +213,7 @@ sealed interface Frame {
     }
 
     static void requireSubject(String subject) {
-        int bytes = ByteBufUtil.utf8Bytes(subject);
+        int bytes = subject.getBytes(StandardCharsets.UTF_8).length; // a node in memory may lack Netty
         if (bytes < 1 || bytes > SUBJECT_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "a subject must have 1 to " + SUBJECT_BYTES_MAX + " bytes of UTF-8, had " + bytes);

@@ -1,0 +1,87 @@
+package dev.confab.internal.node;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+
+/** Checks that the application has the jars that it needs, whole and in one version. Each failure names its remedy. */
+public final class Packaging {
+
+    private static final ClassLoader LOADER = Packaging.class.getClassLoader();
+
+    private Packaging() {}
+
+    /**
+     * For each start.
+     *
+     * @throws IllegalStateException if Confab's jars have different versions, or classes were removed from them
+     */
+    public static void requireIntact() {
+        versionOf("confab-client").ifPresent(Packaging::requireVersionOfClient);
+        requireClassesOfCaffeine();
+    }
+
+    /**
+     * For whatever needs the engine or Netty.
+     *
+     * @throws IllegalStateException if the application has only {@code confab-client}
+     */
+    public static void requireCore(String feature) {
+        if (!hasClass("io.atomix.protocols.raft.RaftServer")) { // shading relocates this name too
+            throw new IllegalStateException(
+                    feature + " needs dev.confab:confab-core, but this application has only confab-client."
+                            + " Change that dependency, or read through a URL: set confab.client.url, in Java ConfabOptions.Builder.client");
+        }
+    }
+
+    /** These jars have the same classes, so the application would run some of each version. */
+    private static void requireVersionOfClient(String client) {
+        for (String artifact : List.of("confab-core", "confab-gossip")) {
+            String version = versionOf(artifact).orElse(client);
+            if (!version.equals(client)) {
+                throw new IllegalStateException(
+                        "the class path has confab-client " + client + " and " + artifact + " " + version
+                                + ". Give them the same version, or exclude confab-client: confab-core has all of it");
+            }
+        }
+    }
+
+    private static Optional<String> versionOf(String artifact) {
+        try (InputStream in = LOADER.getResourceAsStream("META-INF/maven/dev.confab/" + artifact + "/pom.properties")) {
+            Properties properties = new Properties();
+            if (in != null) {
+                properties.load(in);
+            }
+            return Optional.ofNullable(properties.getProperty("version"));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Building a cache takes time, so that is tried only if its class is missing. A later Caffeine may have renamed it. */
+    private static void requireClassesOfCaffeine() {
+        if (hasClass("com.github.benmanes.caffeine.cache.WS")) {
+            return;
+        }
+        try {
+            var unused = Caffeine.newBuilder().weakKeys().build();
+        } catch (IllegalStateException e) {
+            throw new IllegalStateException(
+                    "classes that Caffeine loads by name are missing. If Maven Shade's minimizeJar has removed them, turn it off,"
+                            + " or add filters that include ** for com.github.ben-manes.caffeine:caffeine and dev.confab:*",
+                    e);
+        }
+    }
+
+    private static boolean hasClass(String name) {
+        try {
+            Class.forName(name, false, LOADER);
+            return true;
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+}
