@@ -734,7 +734,7 @@
               <!-- Not <arguments>, which -Dexec.args would replace. -->
               <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath
                 "${maven.multiModuleProjectDirectory}/gossip/src/build/java/dev/confab/build/Desugar.java"
-                "${project.build.outputDirectory}"</commandlineArgs>
+                "${project.build.outputDirectory}" "${maven.multiModuleProjectDirectory}/gossip/src/build/start-classes.txt"</commandlineArgs>
             </configuration>
           </execution>
         </executions>

@@ -255,6 +255,30 @@
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The next step keeps what this jar's own classes need. With the parts as filtered dependencies, it would take minutes. -->
+            <id>parts-inside</id>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>dev.confab.parts:*</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>dev.confab.parts:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/maven/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+            </configuration>
+          </execution>
+          <execution>
             <id>engine-inside</id>
             <goals>
               <goal>shade</goal>
@@ -262,6 +286,7 @@
             <configuration>
               <!-- Beside pom.xml and ignored by git: in target/ it would move the base directory of all that runs later. -->
               <createDependencyReducedPom>true</createDependencyReducedPom>
+              <minimizeJar>true</minimizeJar>
               <artifactSet>
                 <includes>
                   <include>dev.confab.parts:*</include>
@@ -316,27 +341,17 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- They are inside already, and are named above only to leave the published POM. -->
                   <artifact>dev.confab.parts:*</artifact>
                   <excludes>
-                    <exclude>META-INF/maven/**</exclude>
+                    <exclude>**</exclude>
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- What DescriptiveStatistics needs, by jdeps; nothing else is named. -->
-                  <artifact>org.apache.commons:commons-math3</artifact>
+                  <!-- Kryo loads some of its classes by name. -->
+                  <artifact>com.esotericsoftware:*</artifact>
                   <includes>
-                    <include>META-INF/maven/**</include>
-                    <include>org/apache/commons/math3/*</include>
-                    <include>org/apache/commons/math3/analysis/*</include>
-                    <include>org/apache/commons/math3/analysis/solvers/**</include>
-                    <include>org/apache/commons/math3/distribution/*</include>
-                    <include>org/apache/commons/math3/exception/**</include>
-                    <include>org/apache/commons/math3/random/**</include>
-                    <include>org/apache/commons/math3/special/**</include>
-                    <include>org/apache/commons/math3/stat/*</include>
-                    <include>org/apache/commons/math3/stat/descriptive/**</include>
-                    <include>org/apache/commons/math3/stat/ranking/**</include>
-                    <include>org/apache/commons/math3/util/**</include>
+                    <include>**</include>
                   </includes>
                 </filter>
                 <filter>

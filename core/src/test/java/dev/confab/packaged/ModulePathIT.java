@@ -73,7 +73,7 @@ final class ModulePathIT {
                 .containsExactly("Pool[size=4]", "twice 8", "page", "{a=1}", "keys", "opened");
     }
 
-    private static Path jarOf(Class<?> type) throws URISyntaxException {
+    static Path jarOf(Class<?> type) throws URISyntaxException {
         return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     }
 

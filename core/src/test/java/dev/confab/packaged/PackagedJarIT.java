@@ -2,14 +2,23 @@ package dev.confab.packaged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.confab.fixtures.FreePorts;
 import dev.confab.fixtures.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -113,17 +122,68 @@ class PackagedJarIT {
 
     /** Fails if the build skips {@code Desugar}, or compiles again after it. */
     @Test
-    void shouldLeaveNoLambdaOrRecordMethodForTheJvmToGenerate() throws IOException {
+    void shouldLeaveNoRecordMethodOrLambdaOfAStartForTheJvmToGenerate() throws IOException {
+        Set<String> listed = Set.copyOf(Files.readAllLines(Path.of("../gossip/src/build/start-classes.txt")));
+        assertThat(listed).contains("dev.confab.internal.node.Node");
         try (JarFile jar = new JarFile(JAR.toFile())) {
             assertThat(jar.stream())
                     .filteredOn(entry ->
                             entry.getName().matches("dev/confab/(?!engine/|spring/|internal/spring/).*\\.class"))
+                    .filteredOn(
+                            entry -> !entry.getName().endsWith("/LinkedRecords.class")) // it calls ObjectMethods itself
                     .isNotEmpty()
-                    .allSatisfy(entry -> assertThat(jar.getInputStream(entry))
-                            .asString(StandardCharsets.ISO_8859_1)
-                            .withFailMessage("still uses invokedynamic")
-                            .doesNotContain("BootstrapMethods"));
+                    .allSatisfy(entry -> {
+                        String topLevel =
+                                entry.getName().replaceFirst("[$.].*", "").replace('/', '.');
+                        assertThat(jar.getInputStream(entry))
+                                .asString(StandardCharsets.ISO_8859_1)
+                                .withFailMessage("still uses invokedynamic")
+                                .doesNotContain(listed.contains(topLevel) ? "BootstrapMethods" : "ObjectMethods");
+                    });
         }
+    }
+
+    @Test
+    void shouldWeighAtMostSeventeenAndAHalfMegabytesWithAllThatItBrings() throws Exception {
+        // The other tests run without this one.
+        Path compression = ModulePathIT.jarOf(io.netty.handler.codec.compression.ZlibWrapper.class);
+        try (Stream<Path> beside = Files.list(IT.resolve("beside"))) {
+            assertThat(Stream.concat(Stream.of(JAR, compression), beside)
+                            .mapToLong(jar -> jar.toFile().length())
+                            .sum())
+                    .isLessThanOrEqualTo(17_500_000);
+        }
+    }
+
+    /** The build leaves out the engine's classes that no other class names, so one that is loaded by its name could be missing. */
+    @Test
+    void shouldRunVotersThroughASnapshotAFailoverAndARestart() throws Exception {
+        List<String> arguments = new ArrayList<>(FreePorts.addresses(3));
+        arguments.add(0, data.toString());
+
+        ChildJvm.Ended ended = besideTheJar()
+                .within(Duration.ofMinutes(4))
+                .run(VotersProgram.class.getName(), arguments.toArray(String[]::new));
+
+        assertThat(ended.err()).isEmpty();
+        assertThat(ended.out().lines()).containsExactly("restarted", "restarted", "restarted");
+    }
+
+    @Test
+    void shouldNameTheRemedyIfAFatJarHasLostClassesOfCaffeine() throws Exception {
+        Path caffeine = Files.copy(ModulePathIT.jarOf(Caffeine.class), data.resolve("caffeine.jar"));
+        try (FileSystem content = FileSystems.newFileSystem(caffeine)) {
+            Files.delete(content.getPath("com/github/benmanes/caffeine/cache/WS.class"));
+        }
+        ChildJvm child =
+                ChildJvm.sameJdk().startingQuickly().with(caffeine).with(JAR).with(TEST_CLASSES);
+        try (Stream<Path> beside = Files.list(IT.resolve("beside"))) {
+            beside.filter(jar -> !String.valueOf(jar.getFileName()).startsWith("caffeine-"))
+                    .forEach(child::with);
+        }
+
+        assertThat(child.run(NodeProgram.class.getName(), data.toString()).err())
+                .contains("minimizeJar");
     }
 
     @Test

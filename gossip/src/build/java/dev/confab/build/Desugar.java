@@ -37,6 +37,9 @@ import org.objectweb.asm.tree.MethodNode;
 /**
  * A build step that generates the classes of lambdas and the methods of records, so that the JVM need not at each start.
  *
+ * <p>A class for each lambda would add megabytes to the jars, so it takes only the lambdas of the classes that a list names. The JVM
+ * links the others as usual.
+ *
  * <p>It rewrites a directory of classes in place. No class gains or loses a field or method, and a second run changes
  * nothing. This is one file because Maven runs it from source.
  */
@@ -47,18 +50,20 @@ public final class Desugar {
     private static final Type OBJECT = Type.getType(Object.class);
 
     private final Path directory;
+    private final Set<String> listed;
     private final Map<String, ClassNode> classes = new TreeMap<>();
 
     /** Sorted, so that a nest host is written before its members and the next run completes an interrupted one. */
     private final Set<String> changed = new TreeSet<>();
 
-    private Desugar(Path directory) {
+    private Desugar(Path directory, Set<String> listed) {
         this.directory = directory;
+        this.listed = listed;
     }
 
-    /** Takes the directory. */
+    /** Takes the directory, and a file with the name of a top-level class on each line. */
     public static void main(String... args) throws IOException {
-        Desugar step = new Desugar(Path.of(args[0]));
+        Desugar step = new Desugar(Path.of(args[0]), Set.copyOf(Files.readAllLines(Path.of(args[1]))));
         step.read();
         step.deleteStaleLambdas();
         step.rewriteAll();
@@ -97,6 +102,7 @@ public final class Desugar {
     }
 
     private void rewrite(ClassNode type) throws IOException {
+        boolean isListed = listed.contains(nestHostOf(type).replace('/', '.'));
         int lambdas = 0;
         for (MethodNode method : type.methods) {
             for (AbstractInsnNode instruction : method.instructions.toArray()) {
@@ -105,7 +111,7 @@ public final class Desugar {
                 }
                 // Lambdas that are serializable or need markers or bridges use altMetafactory, and are left to the JVM.
                 String bootstrap = call.bsm.getOwner() + "." + call.bsm.getName();
-                if (bootstrap.equals("java/lang/invoke/LambdaMetafactory.metafactory")) {
+                if (isListed && bootstrap.equals("java/lang/invoke/LambdaMetafactory.metafactory")) {
                     String name = type.name + LAMBDA + ++lambdas;
                     LambdaClass lambda = new LambdaClass(name, call);
                     Files.write(fileOf(name), lambda.generate(type));

@@ -155,6 +155,22 @@ class DesugarTest {
     }
 
     @Test
+    void shouldRewriteOnlyTheRecordsOfAClassThatIsNotListed() throws Exception {
+        compile("""
+                record Task(Runnable body) { Task() { this(() -> {}); } }
+                show(new Task().body().getClass().isHidden());
+                """);
+
+        desugar("sample.Deleted");
+
+        assertThat(run()).isEqualTo("[true]");
+        assertThat(classFiles())
+                .hasSize(2)
+                .allSatisfy(file ->
+                        assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain("ObjectMethods"));
+    }
+
+    @Test
     void shouldTreatNanNegativeZeroNullAndArraysInRecordsAsTheJdkDoes() throws Exception {
         expectSameResult("""
                 record Empty() {}
@@ -266,7 +282,12 @@ class DesugarTest {
     }
 
     private void desugar() throws IOException {
-        Desugar.main(directory.toString());
+        desugar("sample.Sample");
+    }
+
+    private void desugar(String... listed) throws IOException {
+        Path list = Files.write(directory.resolve("list.txt"), List.of(listed));
+        Desugar.main(directory.toString(), list.toString());
     }
 
     private String run() throws Exception {
