@@ -32,6 +32,7 @@
     <module>core/http</module>
     <module>core/spring</module>
     <module>core</module>
+    <module>core/client</module>
     <module>core/cli</module>
     <module>examples</module>
     <module>examples/spring</module>
@@ -113,6 +114,9 @@
 
     <!-- Set by a module that compiles test sources of another: their pattern, from the root. -->
     <confab.tests.borrowed/>
+
+    <!-- Set by a module whose jar has libraries that Maven does not know of: the files that list them, from the root. -->
+    <confab.bundled>none</confab.bundled>
 
     <confab.javadoc.sources>${project.basedir}/src/main/java</confab.javadoc.sources>
 
@@ -606,15 +610,15 @@
                 <target>
                   <loadresource property="bundled">
                     <concat>
-                      <union>
-                        <file file="${maven.multiModuleProjectDirectory}/core/src/sbom/bundled.jsonl"/>
-                        <fileset dir="${project.basedir}" includes="src/sbom/bundled.jsonl"/>
-                      </union>
+                      <sort>
+                        <fileset dir="${maven.multiModuleProjectDirectory}" includes="${confab.bundled}"/>
+                      </sort>
                     </concat>
                     <filterchain>
                       <suffixlines suffix=","/>
                     </filterchain>
                   </loadresource>
+                  <property name="bundled" value=""/>
                   <replaceregexp match="^  &quot;components&quot; : \[$" flags="m" replace="\0${bundled}" encoding="UTF-8">
                     <fileset dir="${project.build.directory}/sbom" erroronmissingdir="false"/>
                   </replaceregexp>

@@ -18,6 +18,7 @@
     <!-- OpenFeature's classes have annotations of a library that they do not bring. -->
     <confab.warnings>all,-processing,-classfile</confab.warnings>
     <confab.module>dev.confab</confab.module>
+    <confab.bundled>core/src/sbom/*</confab.bundled>
     <!-- The sources are in the parts; see the execution sources-of-the-parts. -->
     <maven.source.skip>true</maven.source.skip>
     <confab.javadoc.sources>${project.build.directory}/sources</confab.javadoc.sources>

@@ -19,6 +19,7 @@
     <confab.module>dev.confab.cli</confab.module>
     <confab.desugar.phase>process-test-classes</confab.desugar.phase>
     <confab.tests.forks>3</confab.tests.forks>
+    <confab.bundled>core/src/sbom/* core/cli/src/sbom/*</confab.bundled>
     <confab.tests.borrowed>core/src/test/java/**</confab.tests.borrowed>
   </properties>
 

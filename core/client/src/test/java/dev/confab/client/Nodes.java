@@ -1,0 +1,47 @@
+package dev.confab.client;
+
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.http.HttpApi;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/** Tries what is no client, and prints what came of each. */
+final class Nodes {
+
+    private Nodes() {}
+
+    public static void main(String[] arguments) {
+        Path home = Path.of(arguments[0]);
+        ConfabOptions voter =
+                ConfabOptions.builder().dataDirectory(home.resolve("data")).build();
+        attempt("memory", () -> use(Confab.startInMemory()));
+        attempt("voter", () -> use(Confab.start(voter)));
+        attempt(
+                "page",
+                () -> use(Confab.start(
+                        ConfabOptions.builder().statusPage(arguments[1]).build())));
+        attempt(
+                "api",
+                () -> use(Confab.start(ConfabOptions.builder()
+                        .httpApi(HttpApi.on(arguments[1]).layersToken("orders", home.resolve("token"), "prod/orders"))
+                        .build())));
+        attempt("restore", () -> Confab.restore(voter, home.resolve("missing.backup")));
+    }
+
+    private static String use(Confab started) {
+        try (Confab confab = started.awaitReady(Duration.ofSeconds(60))) {
+            confab.map("prod").put("a", "works").join();
+            return confab.map("prod").get("a", "");
+        }
+    }
+
+    private static void attempt(String name, Supplier<Object> action) {
+        try {
+            System.out.println(name + ": " + action.get());
+        } catch (IllegalStateException e) {
+            System.out.println(name + ": " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package dev.confab.client;
+
+import dev.confab.Confab;
+import dev.confab.settings.Flag;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** As {@link PlainClient}, with live fields. */
+@EnableAutoConfiguration
+final class SpringClient {
+
+    @Value("${size:0}")
+    volatile int size;
+
+    @Value("${password:}")
+    volatile String password;
+
+    public static void main(String[] arguments) throws IOException {
+        Path home = Path.of(arguments[0]);
+        try (ConfigurableApplicationContext context = SpringApplication.run(
+                SpringClient.class,
+                "--confab.namespace=prod/orders",
+                "--confab.exact-values=true",
+                "--confab.client.url=" + arguments[1],
+                "--confab.client.token-file=" + home.resolve("token"),
+                "--confab.client.rollouts=true",
+                "--confab.unseal[0].prefix=prod/orders",
+                "--confab.unseal[0].keys=" + home.resolve("seal.key"),
+                "--confab.data-directory=" + home.resolve("data"))) {
+            SpringClient bean = context.getBean(SpringClient.class);
+            Flag<Boolean> beta =
+                    context.getBean(Confab.class).layered("prod", "orders").flag("beta", Boolean.class, false);
+            PlainClient.printUntilEnd(() -> "size=" + bean.size + " beta=" + beta.get() + " password=" + bean.password);
+        }
+    }
+}
