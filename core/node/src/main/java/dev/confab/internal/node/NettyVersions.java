@@ -1,6 +1,7 @@
 package dev.confab.internal.node;
 
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.Shortage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -30,8 +31,8 @@ public final class NettyVersions {
     /** Of the class path that Confab is on. */
     public static final NettyVersions OWN = new NettyVersions(NettyVersions.class.getClassLoader());
 
-    /** Causes can form a cycle. */
-    private static final int CAUSES_MAX = 32;
+    private static final Pattern MISMATCH = Pattern.compile(
+            "(NoSuch(Method|Field)|AbstractMethod|IllegalAccess|IncompatibleClassChange)Error: .*io\\.netty\\.|NoClassDefFoundError: io/netty/");
 
     private static final String VERSION = ".version";
     private static final Log LOG = Log.of(NettyVersions.class);
@@ -102,13 +103,11 @@ public final class NettyVersions {
         }
     }
 
-    /** In a fat jar, nothing but such a failure shows a mix. */
+    /** In a fat jar, nothing but such a failure shows a mix. Of an initializer that failed on another thread, the JVM keeps only the text. */
     private static Optional<Throwable> mismatchInNetty(LinkageError failure) {
         return Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
-                .filter(cause ->
-                        cause instanceof IncompatibleClassChangeError || cause instanceof ClassNotFoundException)
-                .filter(cause -> String.valueOf(cause.getMessage()).contains("io.netty."))
+                .limit(Shortage.CAUSES_MAX)
+                .filter(cause -> MISMATCH.matcher(cause.toString()).find())
                 .findFirst();
     }
 
@@ -118,8 +117,9 @@ public final class NettyVersions {
     }
 
     private static String advice(Object found) {
-        return "the class path mixes versions of Netty that do not work together, which can also break the application's own clients and"
-                + " servers. Confab brings 4.2 and also works with 4.1: import io.netty:netty-bom in the version that the application"
-                + " had without Confab (in Gradle as enforcedPlatform). Found: " + found;
+        return "the class path mixes versions of Netty that do not work together, or lacks one of its jars. That can also break the"
+                + " application's own clients and servers. Confab brings 4.2 and also works with 4.1: exclude none of its jars, and import"
+                + " io.netty:netty-bom in the version that the application had without Confab (in Gradle as enforcedPlatform). Found: "
+                + found;
     }
 }

@@ -20,7 +20,7 @@ public final class Packaging {
      * @throws IllegalStateException if Confab's jars have different versions, or classes were removed from them
      */
     public static void requireIntact() {
-        versionOf("confab-client").ifPresent(Packaging::requireVersionOfClient);
+        versionOf("confab-client").ifPresent(Packaging::requireSameVersion);
         requireClassesOfCaffeine();
     }
 
@@ -38,7 +38,7 @@ public final class Packaging {
     }
 
     /** These jars have the same classes, so the application would run some of each version. */
-    private static void requireVersionOfClient(String client) {
+    private static void requireSameVersion(String client) {
         for (String artifact : List.of("confab-core", "confab-gossip")) {
             String version = versionOf(artifact).orElse(client);
             if (!version.equals(client)) {
@@ -61,7 +61,10 @@ public final class Packaging {
         }
     }
 
-    /** Building a cache takes time, so that is tried only if its class is missing. A later Caffeine may have renamed it. */
+    /**
+     * Caffeine loads the class WS by name, for weak keys. A later Caffeine may rename it, so if it is missing, building a cache decides.
+     * That is too slow for every start.
+     */
     private static void requireClassesOfCaffeine() {
         if (hasClass("com.github.benmanes.caffeine.cache.WS")) {
             return;

@@ -57,13 +57,14 @@ final class NettyVersionsTest {
         NettyVersions fatJar = of(jar("application", "netty-common", "4.1.110.Final"));
         var method = new NoSuchMethodError("'boolean io.netty.util.internal.PlatformDependent.hasVarHandle()'");
         var type = new NoClassDefFoundError("io/netty/util/concurrent/ThreadAwareExecutor");
-        type.initCause(new ClassNotFoundException("io.netty.util.concurrent.ThreadAwareExecutor"));
+        var onAnotherThread = new NoClassDefFoundError("Could not initialize class FirstUse");
+        onAnotherThread.initCause(new ExceptionInInitializerError("Exception " + method + " [in thread start]"));
 
-        for (LinkageError failure : List.of(method, type, new ExceptionInInitializerError(method))) {
+        for (LinkageError failure : List.of(method, type, new ExceptionInInitializerError(method), onAnotherThread)) {
             assertThatThrownBy(() -> fatJar.checkAndRun(() -> {
                         throw failure;
                     }))
-                    .hasMessageContainingAll("netty-bom", "io.netty.util.")
+                    .hasMessageMatching(".*netty-bom.*Found: .*io.netty.util.*")
                     .hasCause(failure);
         }
     }
