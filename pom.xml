@@ -618,6 +618,7 @@
                       <suffixlines suffix=","/>
                     </filterchain>
                   </loadresource>
+                  <!-- If no file matched; Ant keeps a property's first value. -->
                   <property name="bundled" value=""/>
                   <replaceregexp match="^  &quot;components&quot; : \[$" flags="m" replace="\0${bundled}" encoding="UTF-8">
                     <fileset dir="${project.build.directory}/sbom" erroronmissingdir="false"/>

@@ -256,7 +256,7 @@
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The next step keeps what this jar's own classes need. With the parts as filtered dependencies, it would take minutes. -->
+            <!-- Merges the parts first, so that minimizeJar below treats them as this jar's own classes. As filtered dependencies, they take it minutes. -->
             <id>parts-inside</id>
             <goals>
               <goal>shade</goal>
@@ -342,7 +342,7 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- They are inside already, and are named above only to leave the published POM. -->
+                  <!-- Already merged. They are in the artifactSet only so that Shade removes them from the published POM. -->
                   <artifact>dev.confab.parts:*</artifact>
                   <excludes>
                     <exclude>**</exclude>

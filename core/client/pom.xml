@@ -21,8 +21,8 @@
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <forbiddenapis.skip>true</forbiddenapis.skip>
-    <taken>dev/confab/**, META-INF/LICENSE, META-INF/spring*, META-INF/spring/**, META-INF/confab-training.txt</taken>
-    <left-out>dev/confab/engine/**, dev/confab/internal/api/**, dev/confab/internal/http/**, dev/confab/internal/servers/**, dev/confab/internal/statuspage/**</left-out>
+    <confab.client.includes>dev/confab/**, META-INF/LICENSE, META-INF/spring*, META-INF/spring/**, META-INF/confab-training.txt</confab.client.includes>
+    <confab.client.excludes>dev/confab/engine/**, dev/confab/internal/api/**, dev/confab/internal/http/**, dev/confab/internal/servers/**, dev/confab/internal/statuspage/**</confab.client.excludes>
   </properties>
 
   <dependencies>
@@ -159,8 +159,8 @@
                   <groupId>dev.confab</groupId>
                   <artifactId>confab-core</artifactId>
                   <version>${project.version}</version>
-                  <includes>${taken}</includes>
-                  <excludes>${left-out}</excludes>
+                  <includes>${confab.client.includes}</includes>
+                  <excludes>${confab.client.excludes}</excludes>
                 </artifactItem>
                 <artifactItem>
                   <groupId>dev.confab</groupId>
@@ -185,8 +185,8 @@
                   <artifactId>confab-core</artifactId>
                   <version>${project.version}</version>
                   <classifier>sources</classifier>
-                  <includes>${taken}</includes>
-                  <excludes>${left-out}</excludes>
+                  <includes>${confab.client.includes}</includes>
+                  <excludes>${confab.client.excludes}</excludes>
                 </artifactItem>
                 <artifactItem>
                   <groupId>dev.confab</groupId>

@@ -46,20 +46,6 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- The stress tests need the optimizing compiler, which finds other races. It takes the second core. -->
-            <id>slow</id>
-            <configuration>
-              <argLine>${confab.tests.jvm} -XX:TieredStopAtLevel=4</argLine>
-              <forkCount>1</forkCount>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>

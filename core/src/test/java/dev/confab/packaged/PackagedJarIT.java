@@ -145,7 +145,7 @@ class PackagedJarIT {
 
     @Test
     void shouldWeighAtMostSeventeenAndAHalfMegabytesWithAllThatItBrings() throws Exception {
-        // The other tests run without this one.
+        // it/beside leaves out netty-codec-compression, but an application gets it.
         Path compression = ModulePathIT.jarOf(io.netty.handler.codec.compression.ZlibWrapper.class);
         try (Stream<Path> beside = Files.list(IT.resolve("beside"))) {
             assertThat(Stream.concat(Stream.of(JAR, compression), beside)

@@ -18,6 +18,7 @@ final class VotersProgram {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
+    private final long startNanos = System.nanoTime();
     private final Path home;
     private final List<String> addresses;
 
@@ -33,11 +34,11 @@ final class VotersProgram {
     private void run() throws InterruptedException {
         List<Confab> voters = startAll();
         voters.get(2).close();
-        for (int i = 0; !hasSnapshot(0) || !hasSnapshot(1); i++) {
+        for (int i = 0; lacksSnapshot(0) || lacksSnapshot(1); i++) {
             voters.get(0).map("prod").put("large", i + "x".repeat(200_000)).join();
         }
         voters.set(2, start(2).awaitReady(PATIENCE));
-        while (!hasSnapshot(2)) {
+        while (lacksSnapshot(2)) {
             Thread.sleep(100);
         }
         int leader = Integer.parseInt(voters.get(0).leader().orElseThrow().substring(1));
@@ -71,8 +72,11 @@ final class VotersProgram {
                 .build());
     }
 
-    private boolean hasSnapshot(int voter) {
-        return hasSnapshot(home.resolve("n" + voter + "/ledger").toFile());
+    private boolean lacksSnapshot(int voter) {
+        if (System.nanoTime() - startNanos > PATIENCE.multipliedBy(2).toNanos()) {
+            throw new AssertionError("the voters still lack a snapshot");
+        }
+        return !hasSnapshot(home.resolve("n" + voter + "/ledger").toFile());
     }
 
     /** Unlike {@code Files.walk}, this tolerates files that are deleted meanwhile. */

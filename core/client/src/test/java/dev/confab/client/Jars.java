@@ -17,7 +17,7 @@ final class Jars {
 
     private Jars() {}
 
-    /** What an application gets with that one dependency. */
+    /** confab-client and its runtime dependencies. */
     static List<Path> ofClient() throws IOException {
         try (Stream<Path> beside = Files.list(CLIENT.resolveSibling("beside"))) {
             return Stream.concat(Stream.of(CLIENT), beside).toList();

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** Tries what is no client, and prints what came of each. */
+/** Starts each kind of node, tries a restore, and prints each result or error. */
 final class Nodes {
 
     private Nodes() {}
@@ -32,7 +32,14 @@ final class Nodes {
 
     private static String use(Confab started) {
         try (Confab confab = started.awaitReady(Duration.ofSeconds(60))) {
-            confab.map("prod").put("a", "works").join();
+            long revision = confab.map("prod").put("a", "works").join().revision();
+            confab.map("prod").put("a", "temporary", Duration.ofHours(1)).join();
+            confab.map("prod").rollback().to(revision).commit().join();
+            confab.awaitApplied(revision, 1, Duration.ofSeconds(60)).join();
+            confab.usage("prod").join();
+            confab.inspect().join();
+            confab.sync().join();
+            confab.status();
             return confab.map("prod").get("a", "");
         }
     }

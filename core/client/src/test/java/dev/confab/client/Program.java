@@ -20,7 +20,7 @@ final class Program implements AutoCloseable {
     private final Process process;
     private final Path output;
 
-    /** It gets that directory as its first argument. */
+    /** Passes {@code home} as the first argument. */
     Program(List<Path> jars, Class<?> main, Path home, String... arguments) throws IOException {
         String classPath = jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         List<String> command = new ArrayList<>(List.of(
@@ -38,7 +38,7 @@ final class Program implements AutoCloseable {
                 .start();
     }
 
-    /** Waits until that is the last line of its kind. */
+    /** Waits until the last line that starts with {@code size=} equals {@code values}. */
     void awaitValues(String values) {
         await().atMost(PATIENCE)
                 .untilAsserted(
