@@ -167,7 +167,7 @@ public final class Confab implements AutoCloseable {
         if (options.statusPage() == null && options.httpApi() == null) {
             return new Confab(options, startNode.apply(options.node()), null);
         }
-        Packaging.requireCore("a status page or an HTTP API");
+        Packaging.requireCore();
         FrontEnds frontEnds = FrontEnds.load();
         try {
             frontEnds.listen(options.statusPage(), options.httpApi());

@@ -251,7 +251,7 @@ public final class Node extends Instance {
         Sha256.digest(); // fails here if it is missing, before intact files could be set aside as unreadable
         AwsSdk.requireFor(options.backups());
         if (options.listen() != null) {
-            Packaging.requireCore("a node");
+            Packaging.requireCore();
             ShortLivedThread.preload("confab-" + options.node() + "-start");
         }
         NodeThreads threads = new NodeThreads(options.node());

@@ -29,11 +29,13 @@ public final class Packaging {
      *
      * @throws IllegalStateException if the application has only {@code confab-client}
      */
-    public static void requireCore(String feature) {
+    public static void requireCore() {
         if (!hasClass("io.atomix.protocols.raft.RaftServer")) { // shading relocates this name too
             throw new IllegalStateException(
-                    feature + " needs dev.confab:confab-core, but this application has only confab-client."
-                            + " Change that dependency, or read through a URL: set confab.client.url, in Java ConfabOptions.Builder.client");
+                    "this needs dev.confab:confab-core, but the application has confab-client, which runs only a"
+                            + " client, or a node in memory without a status page or an HTTP API. Change that dependency, or make it a client:"
+                            + " set confab.client.url and confab.client.token-file (in Java, ClientOptions), and remove the options of a node,"
+                            + " such as seeds");
         }
     }
 

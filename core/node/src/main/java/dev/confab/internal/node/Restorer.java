@@ -72,7 +72,7 @@ public final class Restorer {
     /** The file may be one of the automatic backups, with newer ones beside it. */
     private static Restored restore(
             NodeOptions options, String file, BackupLocation parent, Function<BackupCatalog, Backup> read) {
-        Packaging.requireCore("a restore");
+        Packaging.requireCore();
         BackupLocation named = Objects.requireNonNullElse(options.backups(), parent);
         Path place = options.dataDirectory();
         try (BackupCatalog beside = new BackupCatalog(parent, options.cluster(), new SecureRandom(), place);
