@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 final class VotersProgram {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final String SNAPSHOT = ".snapshot";
+    private static final String FIRST_SEGMENT = "0000000000000000001.log";
 
     private final long startNanos = System.nanoTime();
     private final Path home;
@@ -34,12 +36,16 @@ final class VotersProgram {
     private void run() throws InterruptedException {
         List<Confab> voters = startAll();
         voters.get(2).close();
-        for (int i = 0; lacksSnapshot(0) || lacksSnapshot(1); i++) {
+        for (int i = 0; !has(0, SNAPSHOT) || !has(1, SNAPSHOT); i++) {
             voters.get(0).map("prod").put("large", i + "x".repeat(200_000)).join();
+            pause();
+        }
+        while (has(0, FIRST_SEGMENT) || has(1, FIRST_SEGMENT)) { // or the third voter would catch up from the log
+            pause();
         }
         voters.set(2, start(2).awaitReady(PATIENCE));
-        while (lacksSnapshot(2)) {
-            Thread.sleep(100);
+        while (!has(2, SNAPSHOT)) {
+            pause();
         }
         int leader = Integer.parseInt(voters.get(0).leader().orElseThrow().substring(1));
         voters.get(leader).close();
@@ -72,16 +78,21 @@ final class VotersProgram {
                 .build());
     }
 
-    private boolean lacksSnapshot(int voter) {
+    private void pause() throws InterruptedException {
         if (System.nanoTime() - startNanos > PATIENCE.multipliedBy(2).toNanos()) {
-            throw new AssertionError("the voters still lack a snapshot");
+            System.err.println("a voter still lacks its snapshot, or has not compacted its log");
+            System.exit(1);
         }
-        return !hasSnapshot(home.resolve("n" + voter + "/ledger").toFile());
+        Thread.sleep(100);
+    }
+
+    private boolean has(int voter, String suffix) {
+        return has(home.resolve("n" + voter + "/ledger").toFile(), suffix);
     }
 
     /** Unlike {@code Files.walk}, this tolerates files that are deleted meanwhile. */
-    private static boolean hasSnapshot(File file) {
-        return file.getName().endsWith(".snapshot")
-                || Stream.ofNullable(file.listFiles()).flatMap(Stream::of).anyMatch(VotersProgram::hasSnapshot);
+    private static boolean has(File file, String suffix) {
+        return file.getName().endsWith(suffix)
+                || Stream.ofNullable(file.listFiles()).flatMap(Stream::of).anyMatch(inner -> has(inner, suffix));
     }
 }
