@@ -17,6 +17,8 @@
 
   <properties>
     <confab.module>dev.confab</confab.module>
+    <!-- When the tests are compiled, target/classes does not exist yet. -->
+    <confab.warnings>all,-processing,-path</confab.warnings>
     <!-- Classes, sources and javadoc are copied from other jars. -->
     <maven.source.skip>true</maven.source.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
