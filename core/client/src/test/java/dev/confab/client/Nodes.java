@@ -3,8 +3,11 @@ package dev.confab.client;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.http.HttpApi;
+import dev.confab.internal.gossip.transport.FailureText;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 /** Starts each kind of node, tries a restore, and prints each result or error. */
@@ -28,6 +31,7 @@ final class Nodes {
                         .httpApi(HttpApi.on(arguments[1]).layersToken("orders", home.resolve("token"), "prod/orders"))
                         .build())));
         attempt("restore", () -> Confab.restore(voter, home.resolve("missing.backup")));
+        attempt("failed request", () -> FailureText.describe(new CompletionException(new IOException("its reason"))));
     }
 
     private static String use(Confab started) {
@@ -35,12 +39,22 @@ final class Nodes {
             long revision = confab.map("prod").put("a", "works").join().revision();
             confab.map("prod").put("a", "temporary", Duration.ofHours(1)).join();
             confab.map("prod").rollback().to(revision).commit().join();
-            confab.awaitApplied(revision, 1, Duration.ofSeconds(60)).join();
-            confab.usage("prod").join();
+            require(confab.usage("prod").join().silent().isEmpty(), "it does not answer itself");
+            require(
+                    confab.awaitApplied(revision, 1, Duration.ofSeconds(60))
+                            .join()
+                            .isReached(),
+                    "it has not applied its write");
             confab.inspect().join();
             confab.sync().join();
             confab.status();
             return confab.map("prod").get("a", "");
+        }
+    }
+
+    private static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new IllegalStateException(otherwise);
         }
     }
 

@@ -19,8 +19,9 @@ final class OtherJarsIT {
 
     @Test
     void shouldRunOnlyANodeInMemoryAndNameConfabCoreForTheRest() throws IOException {
-        assertThat(runNodes(Jars.ofClient(), List.of()))
-                .contains("memory: works")
+        assertThat(runNodes(Jars.ofClient(), Jars.named("slf4j-simple")))
+                .contains("memory: works", "failed request: its reason")
+                .doesNotContain("NoClassDefFoundError")
                 .containsPattern("voter: .* needs dev.confab:confab-core")
                 .containsPattern("page: .* needs dev.confab:confab-core")
                 .containsPattern("api: .* needs dev.confab:confab-core")

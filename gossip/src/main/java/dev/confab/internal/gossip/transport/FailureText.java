@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** Says in one line why a connection failed. */
 public final class FailureText {
@@ -29,8 +30,14 @@ public final class FailureText {
 
     /** Takes off what Netty and futures wrap around a cause. */
     public static Throwable cause(Throwable failure) {
-        boolean isWrapper = failure instanceof DecoderException || failure instanceof CompletionException;
+        boolean isWrapper =
+                (isOfNetty(failure) && failure instanceof DecoderException) || failure instanceof CompletionException;
         return isWrapper && failure.getCause() != null ? cause(failure.getCause()) : failure;
+    }
+
+    /** A node in memory may lack Netty, and {@code instanceof} would fail to load its class. */
+    private static boolean isOfNetty(@Nullable Throwable failure) {
+        return failure != null && failure.getClass().getName().startsWith("io.netty.");
     }
 
     /** Whether the other side closed or reset the connection, and said nothing. */
@@ -54,7 +61,7 @@ public final class FailureText {
         if (SocketErrors.isRefusal(cause)) {
             return "nobody listens there";
         }
-        if (cause instanceof NotSslRecordException) {
+        if (isOfNetty(cause) && cause instanceof NotSslRecordException) {
             return "it does not speak TLS; " + TLS_ON_BOTH_SIDES;
         }
         String message = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();

@@ -213,7 +213,7 @@ sealed interface Frame {
     }
 
     static void requireSubject(String subject) {
-        int bytes = subject.getBytes(StandardCharsets.UTF_8).length; // a node in memory may lack Netty
+        int bytes = utf8(subject).length;
         if (bytes < 1 || bytes > SUBJECT_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "a subject must have 1 to " + SUBJECT_BYTES_MAX + " bytes of UTF-8, had " + bytes);
@@ -225,12 +225,17 @@ sealed interface Frame {
     }
 
     private static int subjectBytes(String subject) {
-        return 1 + ByteBufUtil.utf8Bytes(subject);
+        return 1 + utf8(subject).length;
+    }
+
+    /** Without Netty, which a node in memory may lack. */
+    private static byte[] utf8(String subject) {
+        return subject.getBytes(StandardCharsets.UTF_8);
     }
 
     private static void writeSubject(ByteBuf out, String subject) {
-        out.writeByte(ByteBufUtil.utf8Bytes(subject));
-        ByteBufUtil.writeUtf8(out, subject);
+        byte[] bytes = utf8(subject);
+        out.writeByte(bytes.length).writeBytes(bytes);
     }
 
     private static String readSubject(ByteBuf in) {
