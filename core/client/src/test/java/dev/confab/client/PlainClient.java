@@ -7,9 +7,11 @@ import dev.confab.LayeredMap;
 import dev.confab.sealing.SealKey;
 import dev.confab.settings.Flag;
 import dev.confab.settings.Setting;
+import dev.confab.settings.ValueType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +36,9 @@ final class PlainClient {
             Setting<Integer> size = values.setting("size", Integer.class, 0);
             Setting<String> password = values.setting("password", String.class, "");
             Flag<Boolean> beta = values.flag("beta", Boolean.class, false);
-            printUntilEnd(() -> "size=" + size.get() + " beta=" + beta.get() + " password=" + password.get());
+            Setting<List<String>> hosts = values.setting("db.hosts", ValueType.listOf(String.class), List.of());
+            printUntilEnd(() -> "size=" + size.get() + " beta=" + beta.get() + " password=" + password.get() + " hosts="
+                    + hosts.get());
         }
     }
 

@@ -43,39 +43,69 @@ final class RunningClientIT {
     private void assertRuns(Class<?> main, String ownLibraries) throws IOException {
         List<Path> jars = new ArrayList<>(Jars.ofClient());
         jars.addAll(Jars.named(ownLibraries));
-        try (Confab node = startNode();
+        Path backup = home.resolve("backup");
+        try (Confab first = startNode();
                 Program client = new Program(jars, main, home, "http://" + address)) {
-            client.awaitValues("size=1 beta=false password=first");
-
-            ConfigMap orders = node.map(NAMESPACE);
-            orders.put("flags.beta", "false if tier = free; true").join();
-            orders.put("password", "second").join();
-            client.awaitValues("size=1 beta=true password=second");
-
-            assertThat(rollOut(node, "many")).isEqualTo(RolloutPhase.ABORTED);
-            assertThat(rollOut(node, "2")).isEqualTo(RolloutPhase.PROMOTED);
-            orders.put("size", "3").join();
-            client.awaitValues("size=3 beta=true password=second");
-            assertThat(client.end()).doesNotContain("NoClassDefFoundError", "ClassNotFoundException");
+            try (first) {
+                assertFollowsChangesAndRollouts(first, client);
+                first.backup(backup);
+                assertFollowsTemporaryValues(first.map(NAMESPACE), client);
+            }
+            Confab.restore(options("restored"), backup);
+            try (Confab restored = Confab.start(options("restored")).awaitReady(PATIENCE)) {
+                client.awaitValues("size=2 beta=true password=second hosts=[a, b]");
+                restored.map(NAMESPACE).put("size", "3").join();
+                client.awaitValues("size=3 beta=true password=second hosts=[a, b]");
+                assertThat(client.end()).doesNotContain("NoClassDefFoundError", "ClassNotFoundException");
+            }
         }
         try (Program inAnOutage = new Program(jars, main, home, "http://" + address)) {
-            inAnOutage.awaitValues("size=3 beta=true password=second");
+            inAnOutage.awaitValues("size=3 beta=true password=second hosts=[a, b]");
         }
     }
 
+    private static void assertFollowsChangesAndRollouts(Confab node, Program client) {
+        client.awaitValues("size=1 beta=false password=first hosts=[]");
+
+        ConfigMap orders = node.map(NAMESPACE);
+        orders.put("flags.beta", "false if tier = free; true").join();
+        orders.put("password", "second").join();
+        node.map("prod").list("db.hosts").put(List.of("a", "b")).join();
+        client.awaitValues("size=1 beta=true password=second hosts=[a, b]");
+
+        assertThat(rollOut(node, "many")).isEqualTo(RolloutPhase.ABORTED);
+        assertThat(rollOut(node, "2")).isEqualTo(RolloutPhase.PROMOTED);
+    }
+
+    /** Leaves a temporary list, which hides the longer one of the layer below. */
+    private static void assertFollowsTemporaryValues(ConfigMap orders, Program client) {
+        orders.put("size", "9", Duration.ofHours(1)).join();
+        orders.list("db.hosts").put(List.of("c"), Duration.ofHours(1)).join();
+        client.awaitValues("size=9 beta=true password=second hosts=[c]");
+
+        orders.put("size", "8", Duration.ofSeconds(1)).join();
+        client.awaitValues("size=2 beta=true password=second hosts=[c]");
+    }
+
     private Confab startNode() throws IOException {
-        Path token = Files.writeString(home.resolve("token"), "t".repeat(32));
+        Files.writeString(home.resolve("token"), "t".repeat(32));
         TestSealKey key = TestSealKey.generate();
         key.writePrivate(home.resolve("seal.key"));
-        Confab node = Confab.start(ConfabOptions.builder()
-                        .httpApi(HttpApi.on(address).layersToken("orders", token, NAMESPACE))
-                        .writeDeadline(PATIENCE)
-                        .build())
-                .awaitReady(PATIENCE);
+        Confab node = Confab.start(options("first")).awaitReady(PATIENCE);
         node.sealing(NAMESPACE).to(key.publicKey()).join();
         node.map(NAMESPACE).put("size", "1").join();
         node.map(NAMESPACE).put("password", "first").join();
         return node;
+    }
+
+    private ConfabOptions options(String node) {
+        return ConfabOptions.builder()
+                .node(node)
+                .listen(FreePorts.address())
+                .dataDirectory(home.resolve(node))
+                .httpApi(HttpApi.on(address).layersToken("orders", home.resolve("token"), NAMESPACE))
+                .writeDeadline(PATIENCE)
+                .build();
     }
 
     private static RolloutPhase rollOut(Confab node, String size) {

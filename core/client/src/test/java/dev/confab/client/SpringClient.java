@@ -2,11 +2,16 @@ package dev.confab.client;
 
 import dev.confab.Confab;
 import dev.confab.settings.Flag;
+import dev.confab.spring.Live;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** As {@link PlainClient}, with live fields. */
@@ -18,6 +23,12 @@ final class SpringClient {
 
     @Value("${password:}")
     volatile String password;
+
+    @Autowired
+    Live<Db> db;
+
+    @ConfigurationProperties("db")
+    record Db(@DefaultValue List<String> hosts) {}
 
     public static void main(String[] arguments) throws IOException {
         Path home = Path.of(arguments[0]);
@@ -34,7 +45,8 @@ final class SpringClient {
             SpringClient bean = context.getBean(SpringClient.class);
             Flag<Boolean> beta =
                     context.getBean(Confab.class).layered("prod", "orders").flag("beta", Boolean.class, false);
-            PlainClient.printUntilEnd(() -> "size=" + bean.size + " beta=" + beta.get() + " password=" + bean.password);
+            PlainClient.printUntilEnd(() -> "size=" + bean.size + " beta=" + beta.get() + " password=" + bean.password
+                    + " hosts=" + bean.db.get().hosts());
         }
     }
 }
