@@ -1,5 +1,6 @@
 package dev.confab.spring;
 
+import jakarta.annotation.PostConstruct;
 import dev.confab.Confab;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.springframework.context.annotation.Lazy;
 /** An application that is processed ahead of time; it prints what its beans have after a change. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
-@EnableConfigurationProperties(AheadOfTimeApplication.Pool.class)
+@EnableConfigurationProperties({AheadOfTimeApplication.Pool.class, AheadOfTimeApplication.Buffer.class})
 public class AheadOfTimeApplication {
 
     /** Properties that change. */
@@ -32,6 +33,27 @@ public class AheadOfTimeApplication {
 
         public void setSize(int size) {
             this.size = size;
+        }
+    }
+
+    /** Properties from which the start computes something. */
+    @ConfigurationProperties("buffer")
+    public static class Buffer {
+
+        private int kilobytes;
+        private int bytes;
+
+        public void setKilobytes(int kilobytes) {
+            this.kilobytes = kilobytes;
+        }
+
+        @PostConstruct
+        void compute() {
+            bytes = kilobytes * 1024;
+        }
+
+        public int bytes() {
+            return bytes;
         }
     }
 
@@ -54,6 +76,7 @@ public class AheadOfTimeApplication {
                     .put("test", "greeting", "hello")
                     .put("test", "pool.size", "7")
                     .put("test", "audit.enabled", "true")
+                    .put("test", "buffer.kilobytes", "2")
                     .commit()
                     .join();
             confab.awaitListeners(Duration.ofSeconds(10));
