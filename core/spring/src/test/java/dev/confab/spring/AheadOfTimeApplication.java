@@ -1,7 +1,7 @@
 package dev.confab.spring;
 
-import jakarta.annotation.PostConstruct;
 import dev.confab.Confab;
+import jakarta.annotation.PostConstruct;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.beans.factory.annotation.Value;
