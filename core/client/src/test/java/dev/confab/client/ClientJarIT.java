@@ -45,6 +45,13 @@ final class ClientJarIT {
     }
 
     @Test
+    void shouldHaveTheMetadataForNativeImagesWithoutThatOfNetty() throws IOException {
+        assertThat(checksums(Jars.CLIENT, "META-INF/native-image/.*[^/]"))
+                .hasSize(2)
+                .isEqualTo(checksums(Jars.CORE, "META-INF/native-image/dev.confab/confab-client/.+"));
+    }
+
+    @Test
     void shouldHaveTheSourceOfEachClass() throws IOException {
         Path sources = Jars.CLIENT.resolveSibling("confab-client-" + Jars.VERSION + "-sources.jar");
         List<String> wanted = checksums(Jars.CLIENT, "dev/[^$]*class").keySet().stream()

@@ -62,6 +62,9 @@ public final class RaftSerializers {
     /** What a session of the service may carry: nothing but its configuration. */
     public static final Namespace SERVICE_NAMESPACE;
 
+    /** The classes of the protocol, including all those of the storage. Public for the generator of the metadata for native images. */
+    public static final Namespace PROTOCOL_NAMESPACE;
+
     static final Namespace STORAGE_NAMESPACE;
     public static final Serializer PROTOCOL;
 
@@ -74,8 +77,8 @@ public final class RaftSerializers {
             SERVICE_NAMESPACE =
                     Namespace.builder().register(ServiceConfig.class).build("ConfabService");
             STORAGE_NAMESPACE = storage(basics(Namespace.builder())).build("ConfabStorage");
-            PROTOCOL = Serializer.using(
-                    protocol(storage(basics(Namespace.builder()))).build("ConfabProtocol"));
+            PROTOCOL_NAMESPACE = protocol(storage(basics(Namespace.builder()))).build("ConfabProtocol");
+            PROTOCOL = Serializer.using(PROTOCOL_NAMESPACE);
         } finally {
             thread.setContextClassLoader(before);
         }
