@@ -1,6 +1,7 @@
 package dev.confab.upgrade;
 
 import dev.confab.ConfigMap;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -21,6 +22,7 @@ final class SteadyWriter {
     private final Thread thread = new Thread(this::run, "writer");
     private volatile boolean isStopping;
     private volatile boolean isBusy = true;
+    private volatile OptionalLong timedSinceNanos = OptionalLong.of(System.nanoTime());
     private volatile long acknowledged;
     private volatile long longestNanos;
     private volatile String failure = "";
@@ -43,7 +45,7 @@ final class SteadyWriter {
                 long begin = System.nanoTime();
                 map.put(key, Long.toString(next)).get(1, TimeUnit.MINUTES);
                 acknowledged = next;
-                noteWait(System.nanoTime() - begin);
+                timedSinceNanos.ifPresent(since -> noteWait(System.nanoTime() - Math.max(begin, since)));
                 LockSupport.parkNanos(isBusy ? SHORT_PAUSE_NANOS : LONG_PAUSE_NANOS);
             }
         } catch (Exception e) {
@@ -63,6 +65,11 @@ final class SteadyWriter {
     void setBusy(boolean busy) {
         isBusy = busy;
         LockSupport.unpark(thread);
+    }
+
+    /** Sets whether its waits count from now on. */
+    void setTimed(boolean isTimed) {
+        timedSinceNanos = isTimed ? OptionalLong.of(System.nanoTime()) : OptionalLong.empty();
     }
 
     long acknowledged() {

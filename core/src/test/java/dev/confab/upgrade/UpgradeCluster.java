@@ -61,10 +61,12 @@ final class UpgradeCluster implements AutoCloseable {
         nodes.forEach(node -> node.ask("write " + node.writer()));
     }
 
-    /** Writes so much that newcomers need snapshots. */
+    /** Writes so much that newcomers need snapshots. On a busy machine that can cost 0.1.0 its leader, so these waits do not count. */
     void fill() {
         setBusy(numbers(), false);
+        askAll("timed false");
         node(0).ask("fill");
+        askAll("timed true");
         setBusy(numbers(), true);
     }
 

@@ -124,6 +124,10 @@ final class UpgradeProgram {
                 writer().setBusy(Boolean.parseBoolean(argument));
                 yield "";
             }
+            case "timed" -> {
+                writer().setTimed(Boolean.parseBoolean(argument));
+                yield "";
+            }
             case "acknowledged" -> Long.toString(writer().acknowledged());
             case "stop" -> writer().stop();
             case "pace" -> put("pace", argument);
