@@ -21,6 +21,7 @@ import org.springframework.util.StringUtils;
 final class ClassFiles {
 
     private final Map<Class<?>, Map<String, MethodBody>> bodies = new HashMap<>();
+    private final Map<Class<?>, Boolean> missing = new HashMap<>();
     private final Set<Class<?>> loaded = new HashSet<>();
 
     /** As {@link MethodBody#allOf}. */
@@ -30,10 +31,11 @@ final class ClassFiles {
 
     /** Whether this is a native image that lacks the class file. False for generated classes, which have none on the JVM either. */
     boolean isMissingFromImage(Class<?> type) {
-        return methodsOf(type).isEmpty()
-                && NativeDetector.inNativeImage()
-                && !(type.isSynthetic() || type.isArray() || Proxy.isProxyClass(type))
-                && type.getResource(ClassUtils.getClassFileName(type)) == null;
+        return missing.computeIfAbsent(
+                type,
+                first -> NativeDetector.inNativeImage()
+                        && !(type.isSynthetic() || type.isArray() || Proxy.isProxyClass(type))
+                        && type.getResource(ClassUtils.getClassFileName(type)) == null);
     }
 
     /** Does not initialize it. Empty for an optional class that the application lacks, and for one that is missing from a native image. */
@@ -48,11 +50,13 @@ final class ClassFiles {
     }
 
     void register(RuntimeHints hints) {
-        bodies.keySet().stream()
+        Set<Class<?>> needed = new HashSet<>(bodies.keySet());
+        needed.addAll(missing.keySet());
+        needed.stream()
                 .filter(type -> !type.isHidden())
                 .forEach(type -> hints.resources()
                         .registerPattern(ClassUtils.convertClassNameToResourcePath(type.getName()) + ".class"));
-        Stream.concat(bodies.keySet().stream().flatMap(CallGraph::supertypes), loaded.stream())
+        Stream.concat(needed.stream().flatMap(CallGraph::supertypes), loaded.stream())
                 .filter(type -> !type.isPrimitive() && !type.isHidden())
                 .forEach(type -> BeanReads.ifLoadable(() -> hints.reflection()
                         .registerType(
