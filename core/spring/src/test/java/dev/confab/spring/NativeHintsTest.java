@@ -23,6 +23,7 @@ import org.springframework.beans.factory.aot.BeanFactoryInitializationAotProcess
 import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 
 /** What ahead-of-time processing registers for an application that has no hints of its own. */
 final class NativeHintsTest {
@@ -122,6 +123,9 @@ final class NativeHintsTest {
                 loader, new Class<?>[] {GenerationContext.class}, (proxy, method, arguments) -> hints);
         try (var context = new AnnotationConfigApplicationContext()) {
             context.register(Shop.class);
+            Map<String, Object> files =
+                    Map.of("confab.bundle", "classpath:/shop.bundle", "confab.initial-values", "classpath:values/");
+            context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("files", files));
             context.refreshForAotProcessing(hints);
             ofConfab(RuntimeHintsRegistrar.class).registerHints(hints, loader);
             ofConfab(BeanFactoryInitializationAotProcessor.class)
@@ -166,6 +170,13 @@ final class NativeHintsTest {
                         .test(hints))
                 .containsExactly(Limits.class, Tier.class, Paging.class, Mail.class, Relay.class);
         assertThat(hints).matches(proxies().forInterfaces(Mail.class));
+    }
+
+    @Test
+    void shouldRegisterTheBundleAndTheInitialValues() {
+        assertThat(List.of("shop.bundle", "values/prod/shop.properties", "other.bundle"))
+                .filteredOn(name -> resource().forResource(name).test(hints))
+                .containsExactly("shop.bundle", "values/prod/shop.properties");
     }
 
     @Test

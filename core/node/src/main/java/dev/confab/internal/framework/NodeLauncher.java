@@ -10,6 +10,7 @@ import dev.confab.internal.options.ClientProperties;
 import dev.confab.internal.options.OptionSource;
 import dev.confab.internal.options.OptionTable;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.text.NativeImage;
 import java.io.File;
 import java.io.IOException;
 import java.net.JarURLConnection;
@@ -17,10 +18,12 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.FileSystem;
+import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
@@ -138,21 +141,36 @@ public final class NodeLauncher {
                         : location;
                 return path.isEmpty() ? Confab.startInMemory() : Confab.startInMemory(new File(path).toPath(), active);
             }
-            URL url = Thread.currentThread()
-                    .getContextClassLoader()
-                    .getResource(location.replaceFirst("classpath:/?", ""));
-            if (url == null) {
-                throw new IOException(location + " does not exist");
-            } else if (url.openConnection() instanceof JarURLConnection entry) {
-                try (FileSystem jar =
-                        FileSystems.newFileSystem(Path.of(entry.getJarFileURL().toURI()))) {
-                    return Confab.startInMemory(jar.getPath("/" + entry.getEntryName()), active);
-                }
-            }
-            return Confab.startInMemory(Path.of(url.toURI()), active);
+            return startFromResource(location.replaceFirst("classpath:/?", ""), active);
         } catch (IOException | URISyntaxException | IllegalStateException e) {
             throw new IllegalArgumentException("confab.initial-values is not usable: " + e.getMessage(), e);
         }
+    }
+
+    private static Confab startFromResource(String name, String[] profiles) throws IOException, URISyntaxException {
+        URL url = Thread.currentThread().getContextClassLoader().getResource(name);
+        if (url == null) {
+            throw new IOException("classpath:" + name + " does not exist" + adviceForImage(name));
+        } else if (url.openConnection() instanceof JarURLConnection entry) {
+            try (FileSystem jar =
+                    FileSystems.newFileSystem(Path.of(entry.getJarFileURL().toURI()))) {
+                return Confab.startInMemory(jar.getPath("/" + entry.getEntryName()), profiles);
+            }
+        }
+        try {
+            return Confab.startInMemory(Path.of(url.toURI()), profiles);
+        } catch (FileSystemNotFoundException e) { // a native image, in which nobody else has opened it
+            try (FileSystem image = FileSystems.newFileSystem(url.toURI(), Map.of())) {
+                return Confab.startInMemory(image.provider().getPath(url.toURI()), profiles);
+            }
+        }
+    }
+
+    private static String adviceForImage(String resource) {
+        return NativeImage.isRunning()
+                ? " in this native image; " + NativeImage.howToInclude(resource.replaceFirst("/*$", "/**"))
+                        + ". For a bundle, leave out /**"
+                : "";
     }
 
     /** Waits until there is a configuration to read; throws an {@link IllegalStateException} if that takes too long. */

@@ -3,6 +3,7 @@ package dev.confab.internal.replica;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.StateCodec;
+import dev.confab.internal.text.NativeImage;
 import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -51,7 +52,10 @@ public final class Bundle {
     public static Bundle resource(String name, ClassLoader loader) {
         return new Bundle("resource " + name, () -> {
             InputStream in = loader.getResourceAsStream(name);
-            if (in == null) {
+            if (in == null && NativeImage.isRunning()) {
+                throw new IllegalStateException("bundle resource " + name + " is not in this native image; "
+                        + NativeImage.howToInclude(name) + ", or start without it");
+            } else if (in == null) {
                 throw new FileNotFoundException(name);
             }
             return in;

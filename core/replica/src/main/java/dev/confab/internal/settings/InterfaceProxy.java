@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.text.NativeImage;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.InvocationHandler;
@@ -80,6 +81,13 @@ final class InterfaceProxy implements InvocationHandler {
                     type.getClassLoader(),
                     new Class<?>[] {type},
                     new InterfaceProxy(type, defaults, Map.copyOf(bound), Map.copyOf(values)));
+        }
+    }
+
+    /** A native image lists no methods of an unregistered interface, without an error. It does throw one for the proxy. */
+    static void requireRegistered(Class<?> type) {
+        if (NativeImage.isRunning()) {
+            new Maker(type, List.of(), Map.of()).draft(new Object[0]);
         }
     }
 

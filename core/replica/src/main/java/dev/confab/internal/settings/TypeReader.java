@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.text.NativeImage;
 import dev.confab.settings.Default;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -82,6 +83,12 @@ final class TypeReader {
             return type.isRecord() ? record(type, where, isGiven) : implementation(type, where, isGiven);
         } catch (IllegalAccessException | InaccessibleObjectException e) {
             return problem(where + " must be accessible: open its package to dev.confab (" + e.getMessage() + ")");
+        } catch (Error e) {
+            if (!NativeImage.isMissingRegistration(e)) {
+                throw e;
+            }
+            return problem(where + " is not registered in this native image; " + NativeImage.howToRegister(type)
+                    + ", and register each record and interface inside it too");
         } finally {
             open.removeLast();
         }
@@ -156,6 +163,7 @@ final class TypeReader {
     }
 
     private ComponentReader implementation(Class<?> type, String where, boolean isGiven) throws IllegalAccessException {
+        InterfaceProxy.requireRegistered(type);
         List<Method> methods = new ArrayList<>(List.of(type.getMethods()));
         methods.removeIf(method -> Modifier.isStatic(method.getModifiers())
                 || isOfObject(method)

@@ -1,5 +1,6 @@
 package dev.confab.internal.gossip.transport;
 
+import dev.confab.internal.text.NativeImage;
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -12,8 +13,7 @@ import io.netty.buffer.UnpooledHeapByteBuf;
 public final class Buffers {
 
     /** On the JVM, Netty's default; in a native image, heap buffers only. */
-    public static final ByteBufAllocator ALLOCATOR =
-            System.getProperty("org.graalvm.nativeimage.imagecode") == null ? ByteBufAllocator.DEFAULT : new OnHeap();
+    public static final ByteBufAllocator ALLOCATOR = NativeImage.isRunning() ? new OnHeap() : ByteBufAllocator.DEFAULT;
 
     private Buffers() {}
 

@@ -5,6 +5,9 @@ import dev.confab.internal.text.Log;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.ExecutableMode;
@@ -17,6 +20,7 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.BindableRuntimeHintsRegistrar;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -26,6 +30,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class BeanHints implements BeanFactoryInitializationAotProcessor {
 
+    private static final Pattern RESOURCE = Pattern.compile("classpath:/?(.+?)/?");
     private static final Log LOG = SpringLog.of(BeanHints.class);
 
     /** Without Spring Boot, Confab is a plain library and inspects no bean. */
@@ -53,14 +58,27 @@ final class BeanHints implements BeanFactoryInitializationAotProcessor {
                     () -> loadClassesOfSearches(bean, (RootBeanDefinition) beans.getMergedBeanDefinition(name), calls));
         }
         files.register(hints);
+        beans.getBeanProvider(Environment.class).ifUnique(environment -> addResources(environment, hints));
     }
 
-    /** A member may name an optional class, which must fail neither the build nor the other steps. */
-    private static void attempt(String beanName, Runnable step) {
+    /** The files that the application's own properties name. */
+    private static void addResources(Environment environment, RuntimeHints hints) {
+        for (String option : List.of("confab.bundle", "confab.initial-values")) {
+            attempt(option, () -> {
+                Matcher resource = RESOURCE.matcher(environment.getProperty(option, ""));
+                if (resource.matches()) {
+                    hints.resources().registerPattern(resource.group(1)).registerPattern(resource.group(1) + "/**");
+                }
+            });
+        }
+    }
+
+    /** A member may name an optional class, and a property an unset variable. That must fail neither the build nor the other steps. */
+    private static void attempt(String name, Runnable step) {
         try {
             step.run();
         } catch (RuntimeException | LinkageError e) {
-            LOG.debug("cannot register all that bean {} needs in a native image", beanName, e);
+            LOG.debug("cannot register all that {} needs in a native image", name, e);
         }
     }
 
