@@ -42,6 +42,10 @@ final class NativeMetadataTest {
         }
         JsonRecords.addOptions(classes, metadata);
         metadata.addResources(Packaging.class.getName(), "META-INF/maven/dev.confab/*/pom.properties");
+        // The meta-schemas and messages of json-schema, which has no metadata.
+        metadata.addResources("dev.confab.internal.validation.JsonSchema", "draft2020-12.json");
+        metadata.addResources("dev.confab.internal.validation.JsonSchema", "dev/harrel/jsonschema/**/*.json");
+        metadata.addResources("dev.confab.internal.validation.JsonSchema", "dev/harrel/jsonschema/*.properties");
 
         assertCurrent("confab-client", metadata);
     }
