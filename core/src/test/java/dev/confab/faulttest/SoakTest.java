@@ -7,6 +7,7 @@ import dev.confab.faulttest.environment.Environment;
 import dev.confab.faulttest.fault.Fault;
 import dev.confab.faulttest.fault.Faults;
 import dev.confab.faulttest.process.ClusterLayout;
+import dev.confab.faulttest.process.Launcher;
 import dev.confab.faulttest.process.LeakChecker;
 import dev.confab.faulttest.process.ProcessCluster;
 import dev.confab.faulttest.process.Security;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * rounds go on with a new cluster, so that one hole does not hide the next; else the JVMs are kept. With {@code -Devery=20} a
  * round begins every 20 seconds and strikes once: {@code -Dfaults=all -Devery=20 -Dminutes=30} is the long soak. {@code -Dsecured=true}
  * adds {@link Security}, {@code -Dvoters=5} more voters, and {@code -Dolder=0.8.0} runs that release on every second node.
+ * {@code -Dimage=FILE} runs a native image there instead; see {@code docs/internals/testing.md}.
  */
 @Tag("soak")
 final class SoakTest {
@@ -44,6 +46,7 @@ final class SoakTest {
     private final int everySeconds = Integer.getInteger("every", 0);
     private final String asked = System.getProperty("faults", "mixed");
     private final String older = System.getProperty("older", "");
+    private final String image = System.getProperty("image", "");
     private final LeakChecker leaks = new LeakChecker();
     private final List<RoundResult> results = new ArrayList<>();
 
@@ -57,7 +60,9 @@ final class SoakTest {
         assumeThat(faults).as("faults that this machine can do").isNotEmpty();
         ClusterLayout layout = ClusterLayout.of(faults).withVoters(Integer.getInteger("voters", 0));
         if (!older.isEmpty()) {
-            layout = layout.mixedWith(Release.released(older).classPath());
+            layout = layout.mixedWith(Launcher.jvm(Release.released(older).classPath()));
+        } else if (!image.isEmpty()) {
+            layout = layout.mixedWith(Launcher.image(Path.of(image)));
         }
 
         try (Environment environment = Environment.of(home, layout.nodes(), faults)) {

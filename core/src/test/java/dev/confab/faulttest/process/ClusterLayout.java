@@ -9,9 +9,9 @@ import java.util.List;
  * How many nodes a cluster has, how many of them vote at first, and for how long a voter may be away before its seat goes to
  * another. Immutable.
  *
- * @param classPaths which the nodes get in turn
+ * @param launchers which the nodes get in turn
  */
-public record ClusterLayout(int nodes, int voters, Duration patience, List<String> classPaths) {
+public record ClusterLayout(int nodes, int voters, Duration patience, List<Launcher> launchers) {
 
     /** So short that a fault outlasts it. */
     private static final Duration SHORT = Duration.ofSeconds(2);
@@ -19,18 +19,18 @@ public record ClusterLayout(int nodes, int voters, Duration patience, List<Strin
     private static final Duration USUAL = Duration.ofMinutes(2);
 
     public ClusterLayout(int nodes, int voters, Duration patience) {
-        this(nodes, voters, patience, List.of(System.getProperty("java.class.path")));
+        this(nodes, voters, patience, List.of(Launcher.jvm(System.getProperty("java.class.path"))));
     }
 
     /** The same with at least that many voters. */
     public ClusterLayout withVoters(int least) {
         int more = Math.max(0, least - voters);
-        return new ClusterLayout(nodes + more, voters + more, patience, classPaths);
+        return new ClusterLayout(nodes + more, voters + more, patience, launchers);
     }
 
-    /** The same with that class path on every second node. */
-    public ClusterLayout mixedWith(String classPath) {
-        return new ClusterLayout(nodes, voters, patience, List.of(classPaths.get(0), classPath));
+    /** The same with that launcher for every second node. */
+    public ClusterLayout mixedWith(Launcher other) {
+        return new ClusterLayout(nodes, voters, patience, List.of(launchers.get(0), other));
     }
 
     /** Where voters only come and go by the hand of somebody. */

@@ -256,11 +256,9 @@ public final class ProcessCluster implements AutoCloseable {
         Map<String, String> variables = new HashMap<>();
         environment.network().ifPresent(network -> command.addAll(network.inside(number)));
         environment.preload().ifPresent(preload -> variables.putAll(preload.environment(number, directory)));
-        command.addAll(NodeProcess.java(
-                layout.classPaths().get(number % layout.classPaths().size())));
-        command.addAll(security);
+        command.addAll(
+                layout.launchers().get(number % layout.launchers().size()).command(security));
         command.addAll(List.of(
-                NodeProgram.class.getName(),
                 name,
                 listen,
                 String.join(",", addresses.subList(0, layout.voters())),
