@@ -6,10 +6,12 @@ import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The text of a file: UTF-8, or what its byte order mark says. ISO-8859-1, in which Java reads properties, is taken only with a
@@ -17,21 +19,18 @@ import java.util.function.Consumer;
  */
 public final class FileText {
 
-    /** The longer ones count first: a mark of UTF-16 begins one of UTF-32. */
-    private static final Map<String, Charset> MARKS = Map.of(
-            "0000feff",
-            Charset.forName("UTF-32BE"),
-            "fffe0000",
-            Charset.forName("UTF-32LE"),
-            "feff",
-            StandardCharsets.UTF_16BE,
-            "fffe",
-            StandardCharsets.UTF_16LE);
+    /** By name, because a native image has no UTF-32 by default. */
+    private static final Map<String, String> MARKS = Map.of(
+            "0000feff", "UTF-32BE", "fffe0000", "UTF-32LE", "efbbbf", "UTF-8", "feff", "UTF-16BE", "fffe", "UTF-16LE");
 
     private FileText() {}
 
     /** @throws ConfigFormatException if the bytes are no text, with the place of the first that is none */
     public static String decode(String name, byte[] bytes) {
+        if (!marked(bytes).map(Charset::isSupported).orElse(true)) {
+            throw failure(
+                    name, Position.START, "expected UTF-8, found UTF-32, which this native image lacks; save it as UTF-8");
+        }
         Charset charset = charset(bytes);
         if (charset.equals(StandardCharsets.UTF_8) && isWide(bytes)) {
             throw failure(
@@ -69,8 +68,7 @@ public final class FileText {
     }
 
     private static boolean isMarked(byte[] bytes) {
-        byte[] mark = "\uFEFF".getBytes(charset(bytes));
-        return Arrays.equals(bytes, 0, Math.min(mark.length, bytes.length), mark, 0, mark.length);
+        return marked(bytes).isPresent();
     }
 
     private static boolean isWide(byte[] bytes) {
@@ -78,16 +76,18 @@ public final class FileText {
     }
 
     private static Charset charset(byte[] bytes) {
-        return marked(bytes, 4, marked(bytes, 2, StandardCharsets.UTF_8));
+        return marked(bytes).map(Charset::forName).orElse(StandardCharsets.UTF_8);
     }
 
     private static ConfigFormatException failure(String name, Position at, String reason) {
         return ConfigFormatExceptionAccess.EXCEPTION.get().create(name, at, reason);
     }
 
-    /** The encoding that the first bytes name. */
-    private static Charset marked(byte[] bytes, int length, Charset otherwise) {
-        String start = HexFormat.of().formatHex(bytes, 0, Math.min(length, bytes.length));
-        return MARKS.getOrDefault(start, otherwise);
+    /** The encoding that the first bytes name. The longer marks count first: one of UTF-16 begins one of UTF-32. */
+    private static Optional<String> marked(byte[] bytes) {
+        return IntStream.of(4, 3, 2)
+                .mapToObj(length -> HexFormat.of().formatHex(bytes, 0, Math.min(length, bytes.length)))
+                .flatMap(start -> Stream.ofNullable(MARKS.get(start)))
+                .findFirst();
     }
 }
