@@ -1069,6 +1069,15 @@
       </modules>
     </profile>
     <profile>
+      <!-- Native images and their tests; needs GraalVM's native-image on the PATH. With -Dconfab.images.skip, it only compiles them. -->
+      <id>native</id>
+      <modules>
+        <module>core/native/voter</module>
+        <module>core/native/shop</module>
+        <module>core/native</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- What a release carries beside the jars. -->
       <id>release</id>
       <build>

@@ -19,7 +19,7 @@ concurrency:
 jobs:
   linux:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 90 || 300 }}
+    timeout-minutes: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 90 || 350 }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -43,6 +43,12 @@ jobs:
         if: github.event_name == 'push' || github.event_name == 'pull_request'
       - run: sudo apt-get update # .ci/run unpacks HAProxy from Ubuntu's package
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+      - uses: graalvm/setup-graalvm@v1 # sets GRAALVM_HOME, for the part native
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        with:
+          distribution: graalvm-community
+          java-version: 25
+          set-java-home: false
       - run: .ci/run --all
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
       - uses: actions/upload-artifact@v7

@@ -1,0 +1,1 @@
+create user green password 'two' admin;
