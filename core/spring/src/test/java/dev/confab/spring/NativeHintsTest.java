@@ -6,6 +6,8 @@ import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.refl
 import static org.springframework.aot.hint.predicate.RuntimeHintsPredicates.resource;
 
 import dev.confab.ConfigMap;
+import dev.confab.internal.spring.pool.LoginProperties;
+import dev.confab.internal.spring.pool.PoolSizes;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
@@ -177,6 +179,12 @@ final class NativeHintsTest {
         assertThat(List.of("shop.bundle", "values/prod/shop.properties", "other.bundle"))
                 .filteredOn(name -> resource().forResource(name).test(hints))
                 .containsExactly("shop.bundle", "values/prod/shop.properties");
+    }
+
+    @Test
+    void shouldRegisterThePropertiesThatThePoolFollows() {
+        assertThat(List.of(LoginProperties.class, LoginProperties.Hikari.class, PoolSizes.class))
+                .allMatch(type -> reflection().onType(type).test(hints));
     }
 
     @Test

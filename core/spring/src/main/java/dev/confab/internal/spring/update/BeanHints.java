@@ -1,5 +1,7 @@
 package dev.confab.internal.spring.update;
 
+import dev.confab.internal.spring.pool.LoginProperties;
+import dev.confab.internal.spring.pool.PoolSizes;
 import dev.confab.internal.spring.source.SpringLog;
 import dev.confab.internal.text.Log;
 import java.lang.reflect.Field;
@@ -58,6 +60,7 @@ final class BeanHints implements BeanFactoryInitializationAotProcessor {
                     () -> loadClassesOfSearches(bean, (RootBeanDefinition) beans.getMergedBeanDefinition(name), calls));
         }
         files.register(hints);
+        Stream.of(LoginProperties.class, PoolSizes.class).forEach(ofPool -> addProperties(ofPool, hints));
         beans.getBeanProvider(Environment.class).ifUnique(environment -> addResources(environment, hints));
     }
 
