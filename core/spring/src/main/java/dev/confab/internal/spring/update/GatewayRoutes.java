@@ -21,6 +21,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.NativeDetector;
 import org.springframework.util.ClassUtils;
 
 /** The routes of Spring Cloud Gateway on WebFlux. Confined to one update at a time. */
@@ -54,9 +55,10 @@ final class GatewayRoutes implements RefreshableLibrary {
                 : Optional.empty();
     }
 
+    /** A native image has no hints for the reflection of a refresh. */
     @Override
     public boolean isLive(ConfigurationPropertyName path, boolean isSetAtStartAndNow) {
-        return LIVE.contains(path.getElement(0, Form.UNIFORM));
+        return !NativeDetector.inNativeImage() && LIVE.contains(path.getElement(0, Form.UNIFORM));
     }
 
     /** Builds the routes on trial first: the Gateway logs a failed refresh with the value, which may be sealed. */
