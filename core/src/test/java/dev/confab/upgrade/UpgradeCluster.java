@@ -61,7 +61,7 @@ final class UpgradeCluster implements AutoCloseable {
         nodes.forEach(node -> node.ask("write " + node.writer()));
     }
 
-    /** Writes so much that newcomers need snapshots. On a busy machine that can cost 0.1.0 its leader, so these waits do not count. */
+    /** Writes so much that newcomers need snapshots. On a busy machine, 0.1.0 can lose its leader by that, so these waits do not count. */
     void fill() {
         setBusy(numbers(), false);
         askAll("timed false");

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** Makes the command that starts {@link NodeProgram}, without its arguments. */
 public interface Launcher {
 
-    /** @param properties system properties, each beginning with {@code -D} */
+    /** Returns the command with those system properties, each beginning with {@code -D}. */
     List<String> command(List<String> properties);
 
     static Launcher jvm(String classPath) {

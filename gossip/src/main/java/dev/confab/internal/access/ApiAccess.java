@@ -28,7 +28,9 @@ public final class ApiAccess<A> {
         try {
             return to(Class.forName(typeName, false, ApiAccess.class.getClassLoader()));
         } catch (ClassNotFoundException e) {
-            throw new IllegalStateException(typeName + " must be on the class path", e);
+            throw new IllegalStateException(
+                    typeName + " must be on the class path, and a native image must be built with GraalVM 25 or later",
+                    e);
         }
     }
 

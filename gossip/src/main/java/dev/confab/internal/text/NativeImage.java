@@ -21,7 +21,7 @@ public final class NativeImage {
     /** The advice for a record or an interface that is to be bound. */
     public static String howToRegister(Class<?> type) {
         String name = Escapes.json(type.getName());
-        return add(
+        return advice(
                 "reflection",
                 type.isInterface()
                         ? "{\"type\": {\"proxy\": [" + name + "]}}"
@@ -30,10 +30,10 @@ public final class NativeImage {
 
     /** The advice for resources that match the glob. */
     public static String howToInclude(String glob) {
-        return add("resources", "{\"glob\": " + Escapes.json(glob) + "}");
+        return advice("resources", "{\"glob\": " + Escapes.json(glob) + "}");
     }
 
-    private static String add(String section, String entry) {
+    private static String advice(String section, String entry) {
         return "add " + entry + " to \"" + section + "\" in " + FILE;
     }
 }

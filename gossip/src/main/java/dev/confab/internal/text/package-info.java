@@ -1,6 +1,6 @@
 /**
  * Keeps what users wrote as text in logs, terminals and JSON. Read {@link dev.confab.internal.text.Escapes}. HTML and shell quoting stay
- * with the status page, which alone needs them.
+ * with the status page, which alone needs them. The messages for code and metadata that a process lacks are here too.
  */
 @NullMarked
 package dev.confab.internal.text;

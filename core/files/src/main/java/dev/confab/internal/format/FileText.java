@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 public final class FileText {
 
-    /** By name, because a native image has no UTF-32 by default. */
+    /** The charsets of byte order marks. They are names, because a native image has no UTF-32 by default. */
     private static final Map<String, String> MARKS = Map.of(
             "0000feff", "UTF-32BE", "fffe0000", "UTF-32LE", "efbbbf", "UTF-8", "feff", "UTF-16BE", "fffe", "UTF-16LE");
 
@@ -27,9 +27,13 @@ public final class FileText {
 
     /** @throws ConfigFormatException if the bytes are no text, with the place of the first that is none */
     public static String decode(String name, byte[] bytes) {
-        if (!marked(bytes).map(Charset::isSupported).orElse(true)) {
+        if (charsetOfMark(bytes)
+                .filter(charset -> !Charset.isSupported(charset))
+                .isPresent()) {
             throw failure(
-                    name, Position.START, "expected UTF-8, found UTF-32, which this native image lacks; save it as UTF-8");
+                    name,
+                    Position.START,
+                    "expected UTF-8, found UTF-32, which this native image lacks; save it as UTF-8");
         }
         Charset charset = charset(bytes);
         if (charset.equals(StandardCharsets.UTF_8) && isWide(bytes)) {
@@ -68,7 +72,7 @@ public final class FileText {
     }
 
     private static boolean isMarked(byte[] bytes) {
-        return marked(bytes).isPresent();
+        return charsetOfMark(bytes).isPresent();
     }
 
     private static boolean isWide(byte[] bytes) {
@@ -76,7 +80,7 @@ public final class FileText {
     }
 
     private static Charset charset(byte[] bytes) {
-        return marked(bytes).map(Charset::forName).orElse(StandardCharsets.UTF_8);
+        return charsetOfMark(bytes).map(Charset::forName).orElse(StandardCharsets.UTF_8);
     }
 
     private static ConfigFormatException failure(String name, Position at, String reason) {
@@ -84,7 +88,7 @@ public final class FileText {
     }
 
     /** The encoding that the first bytes name. The longer marks count first: one of UTF-16 begins one of UTF-32. */
-    private static Optional<String> marked(byte[] bytes) {
+    private static Optional<String> charsetOfMark(byte[] bytes) {
         return IntStream.of(4, 3, 2)
                 .mapToObj(length -> HexFormat.of().formatHex(bytes, 0, Math.min(length, bytes.length)))
                 .flatMap(start -> Stream.ofNullable(MARKS.get(start)))

@@ -159,7 +159,7 @@ public final class NodeLauncher {
         }
         try {
             return Confab.startInMemory(Path.of(url.toURI()), profiles);
-        } catch (FileSystemNotFoundException e) { // a native image, in which nobody else has opened it
+        } catch (FileSystemNotFoundException e) { // a native image does not open its resources by itself
             try (FileSystem image = FileSystems.newFileSystem(url.toURI(), Map.of())) {
                 return Confab.startInMemory(image.provider().getPath(url.toURI()), profiles);
             }
@@ -168,8 +168,8 @@ public final class NodeLauncher {
 
     private static String adviceForImage(String resource) {
         return NativeImage.isRunning()
-                ? " in this native image; " + NativeImage.howToInclude(resource.replaceFirst("/*$", "/**"))
-                        + ". For a bundle, leave out /**"
+                ? " in this native image; " + NativeImage.howToInclude(resource)
+                        + ". For a directory, end the glob with /**"
                 : "";
     }
 

@@ -84,7 +84,7 @@ final class InterfaceProxy implements InvocationHandler {
         }
     }
 
-    /** A native image lists no methods of an unregistered interface, without an error. It does throw one for the proxy. */
+    /** Throws GraalVM's error if the interface is not registered. It creates a proxy, because getMethods() would silently return nothing. */
     static void requireRegistered(Class<?> type) {
         if (NativeImage.isRunning()) {
             new Maker(type, List.of(), Map.of()).draft(new Object[0]);

@@ -21,7 +21,10 @@ import org.springframework.util.StringUtils;
 final class ClassFiles {
 
     private final Map<Class<?>, Map<String, MethodBody>> bodies = new HashMap<>();
-    private final Map<Class<?>, Boolean> missing = new HashMap<>();
+
+    /** A build registers the files of its keys too, so that the image gets the same answers. */
+    private final Map<Class<?>, Boolean> isMissingByType = new HashMap<>();
+
     private final Set<Class<?>> loaded = new HashSet<>();
 
     /** As {@link MethodBody#allOf}. */
@@ -31,7 +34,7 @@ final class ClassFiles {
 
     /** Whether this is a native image that lacks the class file. False for generated classes, which have none on the JVM either. */
     boolean isMissingFromImage(Class<?> type) {
-        return missing.computeIfAbsent(
+        return isMissingByType.computeIfAbsent(
                 type,
                 first -> NativeDetector.inNativeImage()
                         && !(type.isSynthetic() || type.isArray() || Proxy.isProxyClass(type))
@@ -51,7 +54,7 @@ final class ClassFiles {
 
     void register(RuntimeHints hints) {
         Set<Class<?>> needed = new HashSet<>(bodies.keySet());
-        needed.addAll(missing.keySet());
+        needed.addAll(isMissingByType.keySet());
         needed.stream()
                 .filter(type -> !type.isHidden())
                 .forEach(type -> hints.resources()
