@@ -18,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The files and addresses of three {@link Voter}s, each of which can run in this JVM or as a process. Closing it ends all that it has
@@ -28,6 +27,9 @@ final class Cluster implements AutoCloseable {
 
     static final int SIZE = 3;
     static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private static final String LACK =
+            "RegistrationError|Unsupported(Feature|Charset)|ClassNotFound|NoClassDef|NoSuch(Method|Field)";
 
     private final Path home;
     private final TestIssuer issuer;
@@ -86,8 +88,8 @@ final class Cluster implements AutoCloseable {
         return "http://" + pages.get(number);
     }
 
-    /** Starts those in this JVM, and waits until they are ready. */
-    void startHere(int... numbers) {
+    /** Waits until they are ready. */
+    void startInThisJvm(int... numbers) {
         IntStream.of(numbers).forEach(number -> nodes.put(number, Confab.start(Voter.options(arguments(number)))));
         IntStream.of(numbers).forEach(number -> node(number).awaitReady(PATIENCE));
     }
@@ -108,28 +110,33 @@ final class Cluster implements AutoCloseable {
         return program;
     }
 
-    /** Runs the command line through that voter's API. Spaces separate arguments, and {@code ~} is a space in one. */
+    /** Runs the command line through that voter's API. {@code @name} is one of the files, and {@code ~} a space within an argument. */
     String command(int number, String line) {
-        String connection = " --timeout 1m --url " + api(number);
-        Stream<String> words = Stream.of((line + connection).split(" ", -1)).map(word -> word.replace('~', ' '));
-        return InProcessCommand.run(Stream.concat(
-                        words.map(word ->
-                                word.startsWith("@") ? file(word.substring(1)).toString() : word),
-                        Stream.of("--url-authority=" + file("authority.pem"), "--token-file=" + file("command.token")))
-                .toList());
+        List<String> arguments = new ArrayList<>();
+        for (String word : line.split(" ", -1)) {
+            arguments.add(word.startsWith("@") ? file(word.substring(1)).toString() : word.replace('~', ' '));
+        }
+        arguments.addAll(List.of(
+                "--timeout=1m",
+                "--url=" + api(number),
+                "--url-authority=" + file("authority.pem"),
+                "--token-file=" + file("command.token")));
+        return InProcessCommand.run(arguments);
     }
 
-    /** As {@link #command}, but fails unless the exit code is 0. A word that begins with {@code @} names one of the files. */
+    /** As {@link #command}, but fails unless the exit code is 0. */
     String succeed(int number, String line) {
         String result = command(number, line);
         assertThat(result).as(line).startsWith("exit 0");
         return result;
     }
 
+    /** Fails if a program has logged that it lacks something. */
     @Override
     public void close() {
         programs.forEach(Program::close);
         nodes.values().parallelStream().forEach(Confab::close);
+        programs.forEach(program -> assertThat(program.log()).doesNotContainPattern(LACK));
     }
 
     private List<String> arguments(int number) {

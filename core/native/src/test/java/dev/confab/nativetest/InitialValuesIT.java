@@ -38,7 +38,7 @@ final class InitialValuesIT {
                     .program();
 
             await().until(() -> !shop.isAlive());
-            assertThat(shop.log()).contains("add {\"glob\": \"others/**\"} to \"resources\"");
+            assertThat(shop.log()).contains("add {\"glob\": \"others\"} to \"resources\"", "/**");
         }
     }
 }

@@ -46,7 +46,7 @@ final class Program implements AutoCloseable {
         return program;
     }
 
-    /** Waits for the first line of a {@link Voter}. */
+    /** Waits for the first line of a {@code Voter}. */
     Program awaitReady() {
         assertThat(nextLine()).as(this::log).isEqualTo("ready");
         return this;

@@ -54,8 +54,8 @@ record RunningShop(Program program, String url) {
         List<String> options = new ArrayList<>(List.of(
                 "node=" + name,
                 "data-directory=" + cluster.file(name),
-                "unseal.prefix=" + Voter.SECRETS,
-                "unseal.keys=" + cluster.file("seal.key")));
+                "unseal[0].prefix=" + Voter.SECRETS,
+                "unseal[0].keys=" + cluster.file("seal.key")));
         options.addAll(role == Role.CLIENT ? clientOptions(cluster) : nodeOptions(role, cluster));
         return options;
     }

@@ -65,7 +65,7 @@ final class ShopIT {
     @BeforeParameterizedClassInvocation
     static void start(Deployment deployment) throws IOException {
         cluster = new Cluster(directory);
-        cluster.startHere(0, 1, 2);
+        cluster.startInThisJvm(0, 1, 2);
         cluster.node(0).sealing(Voter.SECRETS).to(cluster.file("seal.pub")).join();
         succeed("put " + Voter.SECRETS + " password at-the-start --sealed");
         if (deployment.role == RunningShop.Role.VOTER) {
@@ -73,12 +73,12 @@ final class ShopIT {
         }
         shop = deployment.start();
         assertThat(shop.values()).contains("password: at-the-start");
+        awaitCounted();
     }
 
     @AfterParameterizedClassInvocation
     static void stop() {
         cluster.close();
-        assertThat(shop.program().log()).doesNotContain("RegistrationError", "UnsupportedFeatureError");
     }
 
     @Test
@@ -145,11 +145,13 @@ final class ShopIT {
     @Test
     void shouldAbortABadRolloutAndPromoteAGoodOne() {
         String options = " --steps 100% --observe 1s --label application=shop --wait";
+        cluster.node(0).transferLeadership(Cluster.name(0)).join(); // a leader tries no candidate
 
         assertThat(cluster.command(0, "rollout start prod/shop pool.size=many" + options))
                 .startsWith("exit 1")
                 .contains("pool.size");
-        await().until(() -> cluster.node(0).rollouts().stream().anyMatch(rollout -> rollout.phase() == RolloutPhase.ABORTED));
+        await().until(() ->
+                cluster.node(0).rollouts().stream().anyMatch(rollout -> rollout.phase() == RolloutPhase.ABORTED));
         succeed("rollout start prod/shop pool.size=64" + options);
 
         await().untilAsserted(
@@ -203,11 +205,16 @@ final class ShopIT {
         shop = deployment.start();
 
         assertThat(shop.values()).contains("from-the-disk");
-        cluster.startHere(deployment.otherVoters());
-        await().atMost(Cluster.PATIENCE).untilAsserted(() -> {
-            succeed("put prod/shop greeting again --wait");
-            assertThat(shop.values()).contains("again");
-        });
+        cluster.startInThisJvm(deployment.otherVoters());
+        awaitCounted();
+    }
+
+    /** {@code --wait} overlooks a client until its first report. */
+    private static void awaitCounted() {
+        await().atMost(Cluster.PATIENCE)
+                .until(() ->
+                        cluster.command(0, "put prod/shop threads 9 --wait").contains("Threads"));
+        succeed("remove prod/shop threads --wait");
     }
 
     private static String importAndWait(String properties) throws IOException {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Prints the figures of {@code benchmarks/README.md}. The two builds take turns. */
 final class StartCostIT {
 
-    private static final int RUNS = Integer.getInteger("runs", 1);
+    private static final int RUNS = Integer.getInteger("runs", 3);
     private static final int PUTS = 10;
 
     private final Map<String, Map<Build, List<Double>>> figures = new LinkedHashMap<>();
@@ -43,7 +43,7 @@ final class StartCostIT {
 
     private void measureClient(Build build) throws IOException {
         try (Cluster cluster = new Cluster(directory)) {
-            cluster.startHere(0, 1, 2);
+            cluster.startInThisJvm(0, 1, 2);
             Program shop = RunningShop.start(build.shop("client"), RunningShop.Role.CLIENT, cluster)
                     .program();
             addStart("Spring client", build, shop);

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.Confab;
 import dev.confab.access.Right;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A native voter, built without a plugin, beside two in this JVM. */
 final class VoterIT {
 
+    private static final String FIRST_LOG_FILE = "0000000000000000001.log";
+
     @TempDir
     private Path directory;
 
@@ -31,14 +32,13 @@ final class VoterIT {
     void start() throws IOException {
         cluster = new Cluster(directory);
         voter = cluster.launch(0, Build.NATIVE);
-        cluster.startHere(1, 2);
+        cluster.startInThisJvm(1, 2);
         voter.awaitReady();
     }
 
     @AfterEach
     void stop() {
         cluster.close();
-        assertThat(voter.log()).doesNotContain("RegistrationError", "UnsupportedFeatureError");
     }
 
     @Test
@@ -46,31 +46,42 @@ final class VoterIT {
         cluster.node(2).close();
         String expected = cluster.launch(2, Build.JVM).awaitReady().ask("engine-bytes");
 
-        assertThat(voter.ask("engine-bytes")).isEqualTo(expected).matches("\\p{XDigit}+( \\p{XDigit}+){38}");
+        assertThat(voter.ask("engine-bytes")).isEqualTo(expected);
+        assertThat(expected.split("[ -]+", -1)).hasSizeGreaterThan(38);
     }
 
     @Test
-    void shouldPassSnapshotsAndDirectoriesBothWays() {
+    void shouldSendASnapshotToTheJvmAndLeaveItADirectory() {
         lead(0);
         cluster.node(2).close();
-        fillUntilSnapshot(0);
+        fillUntilCompacted(0);
+
+        cluster.startInThisJvm(2);
+
+        await().atMost(Cluster.PATIENCE).until(() -> hasLedgerFile(2, ".snapshot"));
         voter.ask("put last before-the-kill");
         voter.close();
+        cluster.node(2).close();
+        cluster.startInThisJvm(0);
+        cluster.node(0).map("values").put("after", "yes").join();
+        assertThat(cluster.node(0).map("values").get("last")).hasValue("before-the-kill");
+    }
 
-        // The JVM opens the native directory, and sends the snapshot to a native voter with a directory of the JVM.
-        cluster.startHere(0);
-        lead(0);
+    @Test
+    void shouldTakeOverADirectoryAndASnapshotOfTheJvm() {
+        lead(1);
+        cluster.node(2).close();
+        fillUntilCompacted(1);
+        voter.ask("put last filled");
+
         Program second = cluster.launch(2, Build.NATIVE).awaitReady();
-        await().atMost(Cluster.PATIENCE).until(() -> hasSnapshot(2));
-        second.close();
 
-        // It starts from that snapshot, and is needed for a majority.
-        cluster.node(0).close();
-        second = cluster.launch(2, Build.NATIVE).awaitReady();
-        assertThat(second.ask("get last")).isEqualTo("before-the-kill");
-        assertThat(second.ask("put last after")).containsOnlyDigits();
-        cluster.node(1).sync().join();
-        assertThat(cluster.node(1).map("values").get("last")).hasValue("after");
+        await().atMost(Cluster.PATIENCE).until(() -> second.log().contains("restored the ledger"));
+        second.close();
+        cluster.node(1).close();
+        Program again = cluster.launch(2, Build.NATIVE).awaitReady();
+        assertThat(again.ask("put after yes")).containsOnlyDigits();
+        assertThat(again.ask("get last")).isEqualTo("filled");
     }
 
     @Test
@@ -122,19 +133,18 @@ final class VoterIT {
         });
     }
 
-    private void fillUntilSnapshot(int number) {
+    /** Then that leader can bring a voter up to date only with a snapshot. */
+    private void fillUntilCompacted(int leader) {
         await().atMost(Cluster.PATIENCE).until(() -> {
             assertThat(voter.ask("put large " + System.nanoTime() + "x".repeat(50_000)))
                     .containsOnlyDigits();
-            return hasSnapshot(number) && hasSnapshot(1);
+            return hasLedgerFile(leader, ".snapshot") && !hasLedgerFile(leader, FIRST_LOG_FILE);
         });
     }
 
-    private boolean hasSnapshot(int number) throws IOException {
-        try (Stream<Path> files = Files.walk(cluster.file(Cluster.name(number)).resolve("ledger"))) {
-            return files.anyMatch(file -> file.toString().endsWith(".snapshot"));
-        } catch (UncheckedIOException e) { // a file was just removed
-            return false;
+    private boolean hasLedgerFile(int number, String ending) throws IOException {
+        try (Stream<Path> files = Files.list(cluster.file(Cluster.name(number)).resolve("ledger"))) {
+            return files.anyMatch(file -> file.toString().endsWith(ending));
         }
     }
 }

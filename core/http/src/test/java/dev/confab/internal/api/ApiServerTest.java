@@ -16,16 +16,12 @@ import dev.confab.testing.Http;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestCluster;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,16 +118,7 @@ final class ApiServerTest {
 
     /** Returns the server's certificate and its answer. */
     private String overTls() throws IOException, GeneralSecurityException {
-        KeyStore trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, null);
-        try (InputStream in = Files.newInputStream(TestAuthority.authority())) {
-            trusted.setCertificateEntry(
-                    "authority", CertificateFactory.getInstance("X.509").generateCertificate(in));
-        }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(trusted);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
+        SSLContext context = TestAuthority.clientContext();
         try (SSLSocket socket =
                 (SSLSocket) context.getSocketFactory().createSocket(new Http(port).open(), "127.0.0.1", port, true)) {
             Http.write(socket, "GET /v1/caller HTTP/1.0\r\nAuthorization: Bearer " + ADMIN + "\r\n\r\n");

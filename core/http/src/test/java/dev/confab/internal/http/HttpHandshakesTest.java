@@ -10,13 +10,8 @@ import dev.confab.internal.supervision.Supervisor;
 import dev.confab.testing.Http;
 import dev.confab.testing.TestAuthority;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,7 +19,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,7 +55,7 @@ final class HttpHandshakesTest {
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
     void shouldAnswerOpenConnectionsMeanwhile(String protocol) throws Exception {
-        SSLContext context = clientContext();
+        SSLContext context = TestAuthority.clientContext();
         Http http = new Http(listener.port());
         try (SSLSocket open = (SSLSocket)
                         context.getSocketFactory().createSocket(http.open(), "127.0.0.1", listener.port(), true);
@@ -100,19 +94,5 @@ final class HttpHandshakesTest {
         ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
         engine.wrap(ByteBuffer.allocate(0), hello);
         socket.getOutputStream().write(hello.array(), 0, hello.position());
-    }
-
-    private static SSLContext clientContext() throws IOException, GeneralSecurityException {
-        KeyStore trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, null);
-        try (InputStream in = Files.newInputStream(TestAuthority.authority())) {
-            trusted.setCertificateEntry(
-                    "authority", CertificateFactory.getInstance("X.509").generateCertificate(in));
-        }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(trusted);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context;
     }
 }

@@ -13,7 +13,7 @@ class LiveMembers extends SecretMember {
 
     private volatile String greeting = "";
 
-    /** It calls into a library, whose code the image lacks, but is given no value. So no restart may be reported for it. */
+    /** Calls a library whose class files the image lacks, but passes no property to it. So it must not cause a pending restart. */
     LiveMembers(MeterRegistry meters) {
         meters.counter("shop.starts").increment();
     }

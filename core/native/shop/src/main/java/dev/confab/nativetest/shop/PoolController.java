@@ -5,7 +5,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Shows the user of a connection from Spring Boot's pool, and the size of that. */
+/** Shows the user of a connection from Spring Boot's pool, and the pool's maximum size. */
 @RestController
 record PoolController(JdbcTemplate jdbc, HikariDataSource pool) {
 

@@ -16,7 +16,14 @@ import org.springframework.stereotype.Component;
 class StartValues {
 
     @Component
-    record Threads(@Value("${threads:2}") int count) {}
+    static class Threads {
+
+        final int count;
+
+        Threads(@Value("${threads:2}") int count) {
+            this.count = count;
+        }
+    }
 
     @Component
     static class Copier {

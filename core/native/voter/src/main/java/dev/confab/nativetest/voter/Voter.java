@@ -39,7 +39,7 @@ public final class Voter {
         }
     }
 
-    /** @param arguments the directory of all files, the name, the address, that of the API, that of the status page, and the seeds */
+    /** Takes the directory of all files, the name, the address, that of the API, that of the status page, and the seeds. */
     public static ConfabOptions options(List<String> arguments) {
         Path home = Path.of(arguments.get(0));
         Path certificate = home.resolve("node.pem");
