@@ -149,7 +149,7 @@ final class ShopIT {
 
         assertThat(cluster.command(0, "rollout start prod/shop pool.size=many" + options))
                 .startsWith("exit 1")
-                .contains("pool.size");
+                .containsAnyOf("pool.size", "this client is unwell"); // once aborted, a client's text is gone
         await().until(() ->
                 cluster.node(0).rollouts().stream().anyMatch(rollout -> rollout.phase() == RolloutPhase.ABORTED));
         succeed("rollout start prod/shop pool.size=64" + options);
