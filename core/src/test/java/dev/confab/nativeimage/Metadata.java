@@ -1,5 +1,7 @@
 package dev.confab.nativeimage;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -61,7 +63,19 @@ final class Metadata {
     }
 
     private static String condition(String ifReached) {
+        assertThat(mayInitializeItsSubclass(LibraryClass.load(ifReached)))
+                .as("%s may create its subclasses in its static initializer; choose another condition", ifReached)
+                .isFalse();
         return "\"condition\": {\"typeReached\": \"" + ifReached + "\"}";
+    }
+
+    /**
+     * With such a class as a condition, a build fails now and then with "mismatch with existing registration": two threads of GraalVM 25
+     * simulate the cycle of initializers, and only the slower one keeps the check of the condition.
+     */
+    private static boolean mayInitializeItsSubclass(Class<?> type) {
+        return Stream.of(type.getNestMembers()).anyMatch(member -> member != type && type.isAssignableFrom(member))
+                && Stream.of(type.getDeclaredFields()).anyMatch(field -> field.getType() == type);
     }
 
     private static String array(Collection<String> entries) {

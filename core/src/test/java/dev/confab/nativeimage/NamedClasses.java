@@ -1,6 +1,9 @@
 package dev.confab.nativeimage;
 
+import dev.confab.format.ConfigFormat;
+import dev.confab.internal.format.SourceText;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Finds the classes that Confab looks up by name, mostly to check for an optional library. */
@@ -8,6 +11,10 @@ final class NamedClasses {
 
     private static final Pattern CLASS = Pattern.compile("([a-z][a-z0-9]*\\.){2,}[A-Z]\\w*");
     private static final Pattern PACKAGE = Pattern.compile("([a-z][a-z0-9]*\\.){2,}");
+
+    /** For classes that {@link Metadata} refuses as a condition: one that is always reached before their lookups. */
+    private static final Map<String, String> CONDITIONS =
+            Map.of(ConfigFormat.class.getName(), SourceText.class.getName());
 
     private NamedClasses() {}
 
@@ -22,7 +29,7 @@ final class NamedClasses {
         texts.stream()
                 .map(text -> prefix + text)
                 .filter(CLASS.asMatchPredicate())
-                .forEach(name -> metadata.addType(user.name(), name));
+                .forEach(name -> metadata.addType(CONDITIONS.getOrDefault(user.name(), user.name()), name));
     }
 
     private static boolean looksUpClasses(LibraryClass user) {
