@@ -88,10 +88,7 @@ public final class Json {
     }
 
     private static void write(@Nullable Object value, String lineBreak, Consumer<String> out) {
-        if (value == null
-                || value instanceof Number
-                || value instanceof Boolean
-                || value instanceof JsonParser.Numeral) {
+        if (value == null || value instanceof Number || value instanceof Boolean || value instanceof Numeral) {
             out.accept(String.valueOf(value));
         } else if (value instanceof Record parts) {
             write(copyOf(parts), lineBreak, out);

@@ -69,7 +69,7 @@ public final class JsonObject {
     }
 
     static long asNumber(String name, @Nullable Object value) {
-        if (value instanceof JsonParser.Numeral number && number.text().matches("-?\\d{1,18}")) {
+        if (value instanceof Numeral number && number.text().matches("-?\\d{1,18}")) {
             return Long.parseLong(number.text());
         }
         throw mismatch(name, "a whole number", value);

@@ -19,14 +19,6 @@ final class JsonParser implements JsonText.Listener {
     private String name = "";
     private int values;
 
-    /** A number as it was written, so that {@code 1.10} stays that. */
-    record Numeral(String text) {
-        @Override
-        public String toString() {
-            return text;
-        }
-    }
-
     private JsonParser(String text, int valuesMax) {
         this.valuesMax = valuesMax;
         this.text = text;
