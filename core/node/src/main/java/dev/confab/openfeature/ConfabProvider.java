@@ -2,12 +2,14 @@ package dev.confab.openfeature;
 
 import dev.confab.ConfigView;
 import dev.confab.internal.flags.FlagText;
+import dev.confab.internal.flags.SubjectBuilder;
 import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.ViewAccess;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.settings.FlagLookup;
 import dev.confab.settings.FlagReason;
 import dev.confab.settings.FlagResult;
+import dev.confab.settings.Subject;
 import dev.openfeature.sdk.ErrorCode;
 import dev.openfeature.sdk.EvaluationContext;
 import dev.openfeature.sdk.EventProvider;
@@ -15,7 +17,9 @@ import dev.openfeature.sdk.ImmutableMetadata;
 import dev.openfeature.sdk.Metadata;
 import dev.openfeature.sdk.ProviderEvaluation;
 import dev.openfeature.sdk.Reason;
+import dev.openfeature.sdk.Structure;
 import dev.openfeature.sdk.Value;
+import dev.openfeature.sdk.exceptions.InvalidContextError;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -136,8 +140,25 @@ public final class ConfabProvider extends EventProvider {
                 case BAD_RULES -> error(fallback, ErrorCode.PARSE_ERROR, failed.reason());
             };
         }
-        FlagResult<T> result = ((FlagLookup.Found<T>) found).flag().explain(Subjects.of(context));
+        FlagResult<T> result = ((FlagLookup.Found<T>) found).flag().explain(subjectOf(context));
         return result.reason() == FlagReason.UNSET ? notFound(name, fallback) : success(result);
+    }
+
+    private static Subject subjectOf(@Nullable EvaluationContext context) {
+        if (context == null) {
+            return Subject.anonymous();
+        }
+        try {
+            return new SubjectBuilder(ConfabProvider::unwrap, Long.MAX_VALUE)
+                    .build(context.getTargetingKey(), context.asUnmodifiableMap());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidContextError(e.getMessage());
+        }
+    }
+
+    private static @Nullable Object unwrap(Object value) {
+        Object content = ((Value) value).asObject();
+        return content instanceof Structure structure ? structure.asUnmodifiableMap() : content;
     }
 
     private boolean isReady() {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.ConfigMap;
+import dev.confab.internal.flags.SubjectBuilder;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
 import dev.confab.rollout.Usage;
@@ -147,8 +148,10 @@ final class ConfabProviderTest {
     void shouldRefuseAContextBeyondItsLimits() throws InstantiationException {
         put("flags.on", "true");
 
-        assertThat(errorWith(Collections.nCopies(Subjects.VALUES_MAX - 1, "x"))).isNull();
-        assertThat(errorWith(Collections.nCopies(Subjects.VALUES_MAX, "x"))).isEqualTo(ErrorCode.INVALID_CONTEXT);
+        assertThat(errorWith(Collections.nCopies(SubjectBuilder.VALUES_MAX - 1, "x")))
+                .isNull();
+        assertThat(errorWith(Collections.nCopies(SubjectBuilder.VALUES_MAX, "x")))
+                .isEqualTo(ErrorCode.INVALID_CONTEXT);
         assertThat(errorWith(new Value(new BigDecimal("1e1000")))).isNull();
         assertThat(errorWith(new Value(new BigDecimal("1e1001")))).isEqualTo(ErrorCode.INVALID_CONTEXT);
     }

@@ -16,7 +16,17 @@ import java.util.concurrent.Executor;
 public final class Flag<T> implements AutoCloseable {
 
     static {
-        FlagAccess.FLAG.register(Flag::new);
+        FlagAccess.FLAG.register(new FlagAccess() {
+            @Override
+            public <V> Flag<V> of(Setting<FlagRules<V>> rules) {
+                return new Flag<>(rules);
+            }
+
+            @Override
+            public <V> FlagRules.Match<V> match(Flag<V> flag, Subject subject) {
+                return flag.match(subject);
+            }
+        });
     }
 
     private final Setting<FlagRules<T>> rules;
@@ -42,7 +52,11 @@ public final class Flag<T> implements AutoCloseable {
 
     /** What that subject gets, and which rule matched. */
     public FlagResult<T> explain(Subject subject) {
-        return new FlagResult<>(rules.get(subject).match(subject.texts()));
+        return new FlagResult<>(match(subject));
+    }
+
+    private FlagRules.Match<T> match(Subject subject) {
+        return rules.get(subject).match(subject.texts());
     }
 
     /** Where the present rules come from. */

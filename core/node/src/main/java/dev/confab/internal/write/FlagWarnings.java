@@ -2,10 +2,10 @@ package dev.confab.internal.write;
 
 import dev.confab.internal.flags.FlagSyntaxException;
 import dev.confab.internal.flags.FlagText;
+import dev.confab.internal.flags.FlagType;
 import dev.confab.internal.state.FlagIndex;
 import dev.confab.internal.text.Passwords;
 import dev.confab.internal.text.ValueSyntax;
-import dev.confab.settings.ValueType;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -71,12 +71,7 @@ public final class FlagWarnings {
 
     /** Such rules are no secret, whatever the flag's name. */
     public static boolean givesOnlyBooleans(FlagText rules) {
-        try {
-            rules.values().forEach(ValueType.of(Boolean.class)::decode);
-            return true;
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+        return rules.type() == FlagType.BOOLEAN;
     }
 
     /** The warnings of rules, or else that of {@link ValueSyntax}, whose advice to escape placeholders would break rules. */
@@ -107,7 +102,8 @@ public final class FlagWarnings {
 
     static String ofType(String namespace, String key) {
         return "the rules of " + key + " in " + namespace
-                + " give a value that is not true or false; if the flag is a boolean, " + CONSEQUENCE;
+                + " give a value that is not true or false; if the flag is a boolean, " + CONSEQUENCE
+                + "; by OFREP it becomes a string";
     }
 
     /** For rules that a schema refuses, since it checks the whole text and not each value in it. */

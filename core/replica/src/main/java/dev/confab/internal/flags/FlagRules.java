@@ -16,20 +16,23 @@ public final class FlagRules<T> {
     private final List<Rule> rules;
     private final RuleMatcher<T>[] matchers;
     private final @Nullable T fallback;
+    private final FlagType type;
 
     /**
      * What a subject gets, and why.
      *
      * @param rule its number, from 1; 0 if there are no rules
      * @param text of that rule
+     * @param type of all the rules
      */
-    public record Match<T>(T value, FlagReason reason, int rule, String text) {}
+    public record Match<T>(T value, FlagReason reason, int rule, String text, FlagType type) {}
 
     @SuppressWarnings("unchecked") // Java cannot create a generic array
     private FlagRules(List<Rule> rules, List<RuleMatcher<T>> matchers, @Nullable T fallback) {
         this.rules = rules;
         this.matchers = (RuleMatcher<T>[]) matchers.toArray(new RuleMatcher<?>[0]);
         this.fallback = fallback;
+        this.type = FlagType.of(rules);
     }
 
     /** What a flag has while nobody has set it. */
@@ -86,10 +89,10 @@ public final class FlagRules<T> {
             T value = matchers[i].valueFor(subject);
             if (value != null) {
                 return new Match<>(
-                        value, reason(rules.get(i), i), i + 1, rules.get(i).text());
+                        value, reason(rules.get(i), i), i + 1, rules.get(i).text(), type);
             }
         }
-        return new Match<>(fallback(), FlagReason.UNSET, 0, "");
+        return new Match<>(fallback(), FlagReason.UNSET, 0, "", type);
     }
 
     private static FlagReason reason(Rule rule, int index) {

@@ -61,6 +61,10 @@ public final class FlagText {
                 .toList();
     }
 
+    public FlagType type() {
+        return FlagType.of(rules);
+    }
+
     /** The lists that the rules name, each once. */
     public List<Placeholder> placeholders() {
         return rules.stream()

@@ -3,13 +3,18 @@ package dev.confab.internal.settings;
 import dev.confab.internal.flags.FlagText;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
+import dev.confab.internal.state.FlagIndex;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.settings.Flag;
 import java.lang.ref.WeakReference;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +60,7 @@ public final class FlagLookup {
      * @throws dev.confab.sealing.SealedException if its rules cannot be decrypted
      */
     public <T> Result<T> find(String name, Class<T> type, T unset) {
-        Key key = new Key(KeyGroups.uniform(FlagText.PREFIX + name), type);
+        Key key = new Key(uniformKey(name), type);
         LayeredValues values = view.present();
         @SuppressWarnings("unchecked") // the key has the type
         Result<T> known = (Result<T>) results.get(key);
@@ -72,6 +77,17 @@ public final class FlagLookup {
     /** Whether a layer or a rollout has that flag's key, with whatever text. */
     public boolean exists(String name) {
         return FlagText.isName(name) && hasKey(FlagText.key(name), view.present());
+    }
+
+    /** Returns the names of the flags that a layer or a rollout has, in each stored spelling. A name may come twice. */
+    public static Stream<String> storedNames(LayeredValues values) {
+        return variants(values)
+                .flatMap(each -> each.namespaces().stream().map(each.state()::namespace))
+                .flatMap(layer -> layer.keysLike(FlagText.PREFIX).values().stream())
+                .flatMap(List::stream)
+                .filter(FlagIndex::isBelowFlags)
+                .map(FlagText::nameOf)
+                .filter(FlagText::isName);
     }
 
     /** Returns the spellings of a flag's key in the highest layer that has one. An application reads no others. */
@@ -118,21 +134,31 @@ public final class FlagLookup {
     /** Closes the flags whose keys were removed, so that they no longer count as read. */
     public void closeRemoved() {
         LayeredValues values = view.present();
-        logged.keySet().removeIf(key -> !hasKey(key, values));
+        closeIf(key -> !hasKey(key, values));
+    }
+
+    /** Closes all flags but those with these names. */
+    public void closeAllBut(Collection<String> names) {
+        Set<String> kept = names.stream().map(FlagLookup::uniformKey).collect(Collectors.toSet());
+        closeIf(key -> !kept.contains(key));
+    }
+
+    /** Closes all flags. Later lookups bind them again. */
+    public void closeAll() {
+        closeIf(key -> true);
+    }
+
+    private void closeIf(Predicate<String> isUniformKeyUnused) {
+        logged.keySet().removeIf(isUniformKeyUnused);
         results.forEach((key, result) -> {
-            if (!hasKey(key.uniform(), values) && results.remove(key, result)) {
+            if (isUniformKeyUnused.test(key.uniform()) && results.remove(key, result)) {
                 close(result);
             }
         });
     }
 
-    /** Closes all flags. Later lookups bind them again. */
-    public void closeAll() {
-        results.forEach((key, result) -> {
-            if (results.remove(key, result)) {
-                close(result);
-            }
-        });
+    private static String uniformKey(String name) {
+        return KeyGroups.uniform(FlagText.PREFIX + name);
     }
 
     private static void close(Result<?> result) {
