@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** One request while its body arrives and its answer is made. Confined to the server's thread. */
 final class Exchange {
-    /** The size of the largest body. */
+    /** The size of the largest body, unless the handler has another limit. */
     static final int BODY_BYTES_MAX = 16 << 20;
 
     final HttpRequest head;
@@ -103,10 +103,12 @@ final class Exchange {
     }
 
     private void requireSize(long bytes) {
-        if (bytes > BODY_BYTES_MAX) {
+        int bytesMax = handler.bodyBytesMax();
+        if (bytes > bytesMax) {
             refuse(
                     413,
-                    "a body may have at most " + BODY_BYTES_MAX + " bytes, this has " + bytes + " or more; split it");
+                    "a body may have at most " + bytesMax + " bytes, this has " + bytes
+                            + " or more; send less at a time");
         }
     }
 }

@@ -183,7 +183,8 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
                 || response.isClosing()
                 || (hasLastRequest && exchanges.size() == 1);
         hasLastRequest |= isLast;
-        channel.write(HttpMessages.head(response, isLast));
+        String origin = exchange.head.headers().get("Origin");
+        channel.write(HttpMessages.head(handler.forOrigin(response, origin), isLast));
         sendFrom(0, response.body(), isLast);
     }
 

@@ -1,6 +1,7 @@
 package dev.confab.internal.http;
 
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the requests of a server. It is called on the server's thread, and must not block. */
 public interface HttpHandler {
@@ -10,6 +11,16 @@ public interface HttpHandler {
     /** Returns what the server sends if it refuses a request itself. */
     default Response refusal(int status, String reason) {
         return Response.line(status, reason);
+    }
+
+    /** Adds the headers of CORS to any answer, including refusals. */
+    default Response forOrigin(Response response, @Nullable String origin) {
+        return response;
+    }
+
+    /** The size of the largest body. */
+    default int bodyBytesMax() {
+        return Exchange.BODY_BYTES_MAX;
     }
 
     /** Whether HTTP/1.1 without one {@code Host} is refused (RFC 9112, section 3.2). Probes by hand often have none. */

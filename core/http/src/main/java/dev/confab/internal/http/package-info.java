@@ -1,5 +1,5 @@
 /**
- * The HTTP/1.1 server of the status page and the HTTP API: connections, their limits, and messages. It knows no route. Read {@link
+ * The HTTP/1.1 server of the status page, the HTTP API and OFREP: connections, their limits, and messages. It knows no route. Read {@link
  * dev.confab.internal.http.HttpListener} first.
  */
 @NullMarked
