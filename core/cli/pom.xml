@@ -18,6 +18,8 @@
   <properties>
     <confab.module>dev.confab.cli</confab.module>
     <confab.desugar.phase>process-test-classes</confab.desugar.phase>
+    <!-- OpenFeature's classes, which tests use, have annotations of a library that they do not bring. -->
+    <confab.warnings>all,-processing,-classfile</confab.warnings>
     <confab.tests.forks>3</confab.tests.forks>
     <confab.bundled>core/src/sbom/* core/cli/src/sbom/*</confab.bundled>
     <confab.tests.borrowed>core/src/test/java/**</confab.tests.borrowed>
@@ -96,6 +98,17 @@
     <dependency>
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.openfeature</groupId>
+      <artifactId>sdk</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.openfeature.contrib.providers</groupId>
+      <artifactId>ofrep</artifactId>
+      <version>0.0.2</version>
       <scope>test</scope>
     </dependency>
     <dependency>

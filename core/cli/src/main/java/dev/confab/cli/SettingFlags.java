@@ -26,9 +26,15 @@ public final class SettingFlags {
         this.scope = scope;
     }
 
-    /** Returns the name of a setting's option: {@code --tls-key} for {@code tls.key}, {@code --to} for {@code agent.files.to}. */
+    /**
+     * Returns the name of a setting's option: {@code --tls-key} for {@code tls.key}, {@code --to} for {@code agent.files.to},
+     * {@code --ofrep} for {@code agent.ofrep.listen}.
+     */
     public static String nameOf(String setting) {
-        return "--" + setting.replaceFirst("^agent\\.(files\\.)?", "").replace('.', '-');
+        return "--"
+                + setting.replaceFirst("^agent\\.(files\\.)?", "")
+                        .replace("ofrep.listen", "ofrep")
+                        .replace('.', '-');
     }
 
     /** Adds an option that takes a text. */

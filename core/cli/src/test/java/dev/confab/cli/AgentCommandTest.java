@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command agent. */
 final class AgentCommandTest {
@@ -134,12 +135,34 @@ final class AgentCommandTest {
             a --to=a.json --seeds=127.0.0.1:1 --splay=6m            | --splay must be at most 5m
             a --to=a.json --seeds=127.0.0.1:1 --key=a --prefix=b    | either --key or --prefix
             a --to=a.json --seeds=127.0.0.1:1 --listen=127.0.0.1:1  | an agent never votes
+            a --ofrep=127.0.0.1:0                                   | needs both --ofrep HOST:PORT and --ofrep-flags
+            a --to=a.json --ofrep-origins=*                         | needs both --ofrep HOST:PORT and --ofrep-flags
+            a --ofrep=8016 --ofrep-flags=a                          | --ofrep is not usable: an address must be host:port
+            a --ofrep=127.0.0.1:0 --ofrep-flags=flags.a             | --ofrep-flags is not usable
+            a --ofrep=127.0.0.1:0 --ofrep-flags=a,*.b               | found "*.b"
+            a --ofrep=127.0.0.1:0 --ofrep-flags=a --ofrep-origins=b | --ofrep-origins is not usable
+            a --ofrep=127.0.0.1:0 --ofrep-flags=a --once            | leave out --once
+            a --ofrep=127.0.0.1:0 --ofrep-flags=a --unseal=a        | takes no seal key
             """)
     void shouldNameAnOptionThatIsWrong(String options, String complaint) {
         Ended ended = ShopCluster.run("", false, Map.of("HOME", home.toString()), ("agent " + options).split(" ", -1));
 
         assertThat(ended.exitCode()).as(ended.err()).isEqualTo(2);
         assertThat(ended.err()).contains(complaint).hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @Timeout(60)
+    @ValueSource(strings = {"CONFAB_KEY_FILE", "CONFAB_UNSEAL_KEYS", "CONFAB_UNSEAL_0_KEYS"})
+    void shouldRefuseASealKeyBesideOfrep(String variable) throws IOException {
+        Path key = TestSealKey.generate().writePrivate(home.resolve("key"));
+        Map<String, String> environment = Map.of("HOME", home.toString(), variable, key.toString());
+
+        Ended ended = ShopCluster.run(
+                "", false, environment, "agent", "a", "--seeds=127.0.0.1:1", "--ofrep=127.0.0.1:0", "--ofrep-flags=a");
+
+        assertThat(ended.exitCode()).as(ended.err()).isEqualTo(2);
+        assertThat(ended.err()).contains("takes no seal key");
     }
 
     private static int ready(String page) throws IOException {

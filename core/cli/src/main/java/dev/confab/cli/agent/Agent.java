@@ -2,8 +2,11 @@ package dev.confab.cli.agent;
 
 import dev.confab.Confab;
 import dev.confab.LayeredMap;
+import dev.confab.cli.ofrep.OfrepOptions;
+import dev.confab.cli.ofrep.OfrepServer;
 import dev.confab.internal.local.BeanContainer;
 import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.replica.Hider;
 import dev.confab.internal.replica.LayeredValues;
@@ -18,6 +21,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -31,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps files equal to the values of a namespace. To the node each file is a bean, so one that does not take a value is a rejection, fails
- * {@code --wait} and aborts a rollout. Updates run on one thread, inside listeners, so the node knows when they are over. Thread-safe.
+ * {@code --wait} and aborts a rollout. It may also serve flags. Updates run on one thread, inside listeners, so the node knows when they
+ * are over. Thread-safe.
  */
 final class Agent implements BeanContainer, AutoCloseable {
     /** After a file was replaced, so that a burst of changes causes few reloads. */
@@ -44,6 +49,7 @@ final class Agent implements BeanContainer, AutoCloseable {
 
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "confab-agent"));
+    private final Instance instance;
     private final ReadPath reads;
     private final LayeredMap layers;
     private final LayeredView view;
@@ -54,13 +60,15 @@ final class Agent implements BeanContainer, AutoCloseable {
     private long pauseEndNanos = System.nanoTime(); // this and the next two are confined to the thread
     private @Nullable LayeredValues rendered;
     private Future<?> timer = CompletableFuture.completedFuture(null);
+    private volatile @Nullable OfrepServer ofrep;
     private volatile List<PendingRestart> restarts = List.of();
     private volatile boolean isStarted;
     private volatile boolean isReady;
 
     /** @throws IllegalArgumentException if a file has chosen a layer that the agent does not have */
     Agent(Confab confab, AgentSettings settings, RandomGenerator random) {
-        this.reads = NodeAccess.CONFAB.get().instance(confab).reads();
+        this.instance = NodeAccess.CONFAB.get().instance(confab);
+        this.reads = instance.reads();
         this.layers = settings.layers().open(confab);
         this.view = reads.views().of(new Layers(List.of(), layers.namespaces()));
         this.files = settings.files();
@@ -70,6 +78,11 @@ final class Agent implements BeanContainer, AutoCloseable {
         files.forEach(file -> file.requireLayersAmong(layers.namespaces()));
         settings.checkDirectories().deleteLeftovers();
         reads.beans().add(this);
+    }
+
+    /** Opens the port for flags. Call it once there are values, and before {@link #follow}. */
+    void serve(OfrepOptions options) {
+        ofrep = new OfrepServer(instance, view, options);
     }
 
     /** Updates the files now and after each change. */
@@ -124,13 +137,14 @@ final class Agent implements BeanContainer, AutoCloseable {
         install();
     }
 
-    /** Returns whether any content has changed. */
+    /** Renders the files and binds new flags. Returns whether the content of any file has changed. */
     private boolean render() {
         LayeredValues values = view.present();
         if (values == rendered) {
             return false;
         }
         rendered = values;
+        Optional.ofNullable(ofrep).ifPresent(OfrepServer::update);
         boolean hasChanged = false;
         for (FileGroup group : groups) {
             hasChanged |= group.render(values);
@@ -191,6 +205,7 @@ final class Agent implements BeanContainer, AutoCloseable {
     /** Ends a command that runs. Its reload is made up for at the next start. */
     @Override
     public void close() {
+        Optional.ofNullable(ofrep).ifPresent(OfrepServer::close);
         thread.shutdownNow();
         try {
             var unused = thread.awaitTermination(CLOSE_MAX.toSeconds(), TimeUnit.SECONDS);

@@ -8,6 +8,7 @@ import dev.confab.cli.ProgramCommand;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.SettingFlags;
 import dev.confab.cli.node.NodeRunner;
+import dev.confab.cli.ofrep.OfrepOptions;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.options.LayerOptions;
@@ -24,15 +25,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Keeps files up to date for programs that are not Java, until SIGTERM or Ctrl-C.",
+        description =
+                "Keeps files up to date and serves flags for programs that are not Java, until SIGTERM or Ctrl-C.",
         footer = {
             "  confab agent prod/acme/mailer --to /config/app.yaml",
             "  confab agent prod/acme/edge --key nginx.conf --to /etc/nginx/nginx.conf \\",
             "    --check 'nginx -t -c \"$CONFAB_FILE\"' \\",
             "    --reload '! kill -0 \"$(cat /run/nginx.pid)\" || nginx -s reload'",
+            "  confab agent prod/acme/web --ofrep 127.0.0.1:8016 --ofrep-flags 'web.*,new-login'",
             "",
             "That reload passes even if nginx cannot open a port. The scripts in examples/agent find that out.",
-            "With --url and a token, and without seeds or a discovery, the agent is a client: it opens no port.",
+            "With --url and a token, and without seeds or a discovery, the agent is a client: it joins no cluster.",
             "Several files go into the options file: confab.agent.files[0].to, confab.agent.files[0].key, ...",
             "Whoever may write a file such as nginx.conf can run code as the user of the agent."
         })
@@ -68,6 +71,12 @@ public final class AgentCommand extends ProgramCommand {
                     "Decrypt that prefix with --key-file.")
             .bool(FILE + "expose-secrets", "Write sealed values even if all users can read the file.");
 
+    @Mixin
+    private final SettingFlags ofrep = new SettingFlags()
+            .text(OfrepOptions.LISTEN, "HOST:PORT", "Serve flags by OpenFeature's OFREP, without a token.")
+            .text(OfrepOptions.FLAGS, "NAMES", "The flags to serve: names, or prefixes with *.")
+            .text(OfrepOptions.ORIGINS, "ORIGINS", "Origins allowed by CORS, or *; none by default.");
+
     @Option(names = "--once", description = "Write the files and exit; takes no part in rollouts.")
     private boolean isOnce;
 
@@ -92,6 +101,9 @@ public final class AgentCommand extends ProgramCommand {
             AgentSettings settings = new AgentSettings(settingsWithFlags(), labels, isOnce);
             settings.ignored().forEach(name -> program().warn("confab agent does not use " + name));
             if (!file.said().containsKey(UNSEAL) && !program().keyFiles().keys().isEmpty()) {
+                if (settings.ofrep().isPresent()) {
+                    throw new IllegalArgumentException(AgentSettings.SEAL_KEY_WITH_OFREP);
+                }
                 program().warn("an agent uses --key-file only with --unseal PREFIX");
             }
             try (Confab confab = (Confab) NodeAccess.CONFAB.get().startForBeans(settings.options());
@@ -102,6 +114,7 @@ public final class AgentCommand extends ProgramCommand {
                     agent.update();
                     return agent.isAnyRejected() ? ExitCode.REFUSED : ExitCode.DONE;
                 }
+                settings.ofrep().ifPresent(agent::serve);
                 agent.follow();
                 return NodeRunner.serve(confab, program(), status -> {});
             }
@@ -116,7 +129,12 @@ public final class AgentCommand extends ProgramCommand {
                 : List.of();
         Map<String, Object> rest = Json.object(
                 "namespace", namespace, "unseal.keys", keyFiles.isEmpty() ? null : String.join(",", keyFiles));
-        return program().settings().with(file.said()).with(node.said()).with(rest);
+        return program()
+                .settings()
+                .with(file.said())
+                .with(ofrep.said())
+                .with(node.said())
+                .with(rest);
     }
 
     /** Without {@code --once}, waits for the cluster indefinitely and logs why. */

@@ -6,6 +6,7 @@ import dev.confab.cli.Connection;
 import dev.confab.cli.ConnectionSettings;
 import dev.confab.cli.TokenSource;
 import dev.confab.cli.node.CommandOptions;
+import dev.confab.cli.ofrep.OfrepOptions;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.local.LocalAddresses;
 import dev.confab.internal.local.PodDefaults;
@@ -24,6 +25,9 @@ final class AgentSettings {
     static final String SPLAY = "agent.splay";
     static final String CHECK_DIRECTORY = "agent.check-directory";
     static final String ALL_LAYERS = "--all-layers";
+    static final String SEAL_KEY_WITH_OFREP =
+            "an agent with --ofrep takes no seal key, since anybody can read its port;"
+                    + " give --unseal, --key-file and confab.unseal to a second agent";
     private static final String URL = "url";
 
     private static final String UNUSED_URL =
@@ -36,6 +40,7 @@ final class AgentSettings {
     private final ConfabOptions.Builder options = ConfabOptions.builder();
     private final LayerOptions layers;
     private final List<ManagedFile> files;
+    private final Optional<OfrepOptions> ofrep;
     private final CheckDirectories checkDirectories;
     private final Duration splay;
     private final boolean isUrlUnused;
@@ -49,8 +54,14 @@ final class AgentSettings {
         this.files = source.groups(FILES, FileOptions.class).values().stream()
                 .map(ManagedFile::new)
                 .toList();
-        if (files.isEmpty() || files.stream().map(ManagedFile::path).distinct().count() < files.size()) {
-            throw new IllegalArgumentException("an agent needs --to FILE or confab.agent.files, and each file once");
+        if (files.stream().map(ManagedFile::path).distinct().count() < files.size()) {
+            throw new IllegalArgumentException("two files of this agent have the same path; name each once");
+        }
+        this.ofrep = OfrepOptions.find(source);
+        if (ofrep.isPresent()) {
+            refuseBesideOfrep(isOnce);
+        } else if (files.isEmpty()) {
+            throw new IllegalArgumentException("an agent needs --to FILE or confab.agent.files, or --ofrep HOST:PORT");
         }
         this.checkDirectories = new CheckDirectories(
                 source.text(CHECK_DIRECTORY).orElse(null),
@@ -80,13 +91,24 @@ final class AgentSettings {
                 .toList();
         if (!mistyped.isEmpty()) { // a file would be written without its check
             throw new IllegalArgumentException("an agent has no options " + mistyped
-                    + "; a file takes the names of the flags, see confab help agent");
+                    + "; a file takes the names of the flags, see confab help agent; OFREP has "
+                    + OfrepOptions.IN_A_FILE);
         }
         labels.forEach(options::label);
         // Leaders of all releases leave a command out of rollouts. See NodeMetadata.isAgent.
         options.label(Connection.LABEL, isOnce ? "confab-cli" : "confab-agent");
         if (isOnce) {
             options.label("agent", "once");
+        }
+    }
+
+    private void refuseBesideOfrep(boolean isOnce) {
+        if (isOnce) {
+            throw new IllegalArgumentException("--ofrep serves until the agent is stopped; leave out --once");
+        }
+        if (Stream.of("unseal.prefix", "unseal.keys", "unseal[0].prefix", "unseal[0].keys")
+                .anyMatch(name -> source.text(name).isPresent())) {
+            throw new IllegalArgumentException(SEAL_KEY_WITH_OFREP);
         }
     }
 
@@ -116,9 +138,10 @@ final class AgentSettings {
 
     /** The same at each start, as a data directory demands, unless the process may run beside an agent for the same file. */
     private String defaultName(boolean isTemporary) {
-        long number = isTemporary
-                ? ProcessHandle.current().pid()
-                : files.get(0).path().toString().hashCode() & 0xffff;
+        Object first =
+                files.isEmpty() ? ofrep.orElseThrow().address() : files.get(0).path();
+        long number =
+                isTemporary ? ProcessHandle.current().pid() : first.toString().hashCode() & 0xffff;
         return PodDefaults.name(
                         "agent-" + number + "-" + LocalAddresses.hostName().orElse("host"))
                 .name();
@@ -134,6 +157,10 @@ final class AgentSettings {
 
     List<ManagedFile> files() {
         return files;
+    }
+
+    Optional<OfrepOptions> ofrep() {
+        return ofrep;
     }
 
     CheckDirectories checkDirectories() {
