@@ -97,6 +97,12 @@ export class Cluster {
         )[0];
     }
 
+    /** Starts an agent that serves flags, and returns its URL. */
+    async startAgent(...words) {
+        const started = await this.launch([MAIN, 'agent', '--config=confab.json', '--ofrep=127.0.0.1:0', ...words], 'stderr', 'by OFREP');
+        return started.match(/by OFREP at (\S+)/)[1];
+    }
+
     /** Suspends the leader of three voters, does that, and lets it go on once another one leads. */
     async replaceLeader(meanwhile) {
         const { leader } = await this.api('GET head?sync=true');
@@ -166,13 +172,13 @@ export class Cluster {
         return promisify(execFile)(program, words, { cwd: this.home, env: this.environment });
     }
 
-    launch(words) {
+    launch(words, stream = 'stdout', sign = 'is ready') {
         const child = spawn('java', [...JAVA, ...words], { cwd: this.home, env: this.environment });
         this.processes.push(child);
         let log = '';
         child.stderr.on('data', (text) => (log += text));
         return new Promise((resolve, reject) => {
-            child.stdout.on('data', (text) => text.includes('is ready') && resolve(String(text)));
+            child[stream].on('data', (text) => text.includes(sign) && resolve(String(text)));
             child.on('exit', () => reject(new Error(log)));
         });
     }
