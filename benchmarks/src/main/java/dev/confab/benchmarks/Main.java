@@ -44,6 +44,7 @@ public final class Main {
         all.put("pending", new PendingCosts());
         all.put("subject", new SubjectReads());
         all.put("flags", new FlagReads());
+        all.put("ofrep", new OfrepLoad());
         all.put("heap", new EntryHeap());
         all.put("history", new HistoryReads());
         all.put("readers", new ReaderCosts());

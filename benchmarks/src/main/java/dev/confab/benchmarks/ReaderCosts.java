@@ -186,7 +186,7 @@ final class ReaderCosts implements Harness {
         return field(voterPid, "io", "wchar");
     }
 
-    private static long field(long pid, String file, String name) throws IOException {
+    static long field(long pid, String file, String name) throws IOException {
         return Files.readAllLines(Path.of("/proc/" + pid, file)).stream()
                 .filter(line -> line.startsWith(name))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
