@@ -39,6 +39,7 @@ final class Binding<T> extends SettingUpdater<T> {
     private final CompletableFuture<Void> first = new CompletableFuture<>();
     private final SettingProgress progress;
     private final Set<SettingUpdater<?>> waking = ConcurrentHashMap.newKeySet();
+    private final Set<SettingUpdater<?>> released = ConcurrentHashMap.newKeySet();
     private volatile boolean isGood; // whether its last value is one that was agreed on as a whole, and so stays
     private volatile @Nullable Map<String, String> texts; // of which its value was made; null if that failed
     private volatile @Nullable Object reordered;
@@ -196,6 +197,12 @@ final class Binding<T> extends SettingUpdater<T> {
         waking.add(resting);
     }
 
+    /** Lets its own setting, or a derived one, rest in the next run, unless it has a user again. */
+    void restInNextTurn(SettingUpdater<?> unused) {
+        released.add(unused);
+        follow();
+    }
+
     /** Waits for at most {@link #PATIENCE}. An interrupt stays set but does not end the wait, or the caller would read an old value. */
     private boolean completesInTime(CompletableFuture<Void> future) {
         long endNanos = hub.nanoTime().getAsLong() + PATIENCE.toNanos();
@@ -251,6 +258,10 @@ final class Binding<T> extends SettingUpdater<T> {
         progress.begin();
         try {
             hub.barrier().onRunBegin(this);
+            for (SettingUpdater<?> unused : released) {
+                released.remove(unused);
+                unused.restIfUnused();
+            }
             for (SettingUpdater<?> resting : waking) {
                 resting.rise();
                 waking.remove(resting);

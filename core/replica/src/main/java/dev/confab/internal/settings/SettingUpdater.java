@@ -76,8 +76,28 @@ public abstract class SettingUpdater<T> {
 
     /** One user has done with the setting, which rests after the last one. */
     public final void release() {
-        if (users.updateAndGet(count -> Math.max(0, count - 1)) == 0 && rest()) {
-            binding().hub().refused().accepted(this); // nobody goes without the value any more
+        if (users.updateAndGet(count -> Math.max(0, count - 1)) > 0) {
+            return;
+        }
+        if (rest()) {
+            dropRejections();
+        } else if (followers.isEmpty()) {
+            binding().restInNextTurn(this);
+        }
+    }
+
+    /** Completes a {@link #release} that came while the setting was being made. In a turn. */
+    final void restIfUnused() {
+        if (users.get() == 0 && followers.isEmpty()) {
+            lieDown();
+            dropRejections();
+        }
+    }
+
+    /** Nobody goes without the value of a resting setting. */
+    private void dropRejections() {
+        if (isResting) {
+            binding().hub().refused().accepted(this);
         }
     }
 

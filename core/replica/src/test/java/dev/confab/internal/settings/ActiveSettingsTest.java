@@ -135,6 +135,24 @@ final class ActiveSettingsTest {
     }
 
     @Test
+    void shouldRestAfterItsUpdateIfItIsClosedMeanwhileUnlessItHasANewUser() {
+        // given
+        ValueType<Integer> offTheLoop = ValueType.of("number", Integer::valueOf);
+        Setting<Integer> unused = hub.setting(SHOP, "limit", offTheLoop, 0);
+        Setting<Integer> reused = hub.setting(SHOP, "limit", offTheLoop, 1);
+        put("limit", "many");
+        // when
+        unused.close();
+        reused.close();
+        assertThat(hub.setting(SHOP, "limit", offTheLoop, 1)).isSameAs(reused);
+        run();
+        // then
+        assertThat(hub.kept().size()).isEqualTo(1);
+        assertThat(hub.rejected()).hasSize(1);
+        assertThat(List.of(unused.get(), reused.get())).containsExactly(0, 1);
+    }
+
+    @Test
     void shouldDeriveAgainAndAgain() {
         // given
         Setting<Integer> limit = hub.setting(SHOP, "limit", INT, 1);
