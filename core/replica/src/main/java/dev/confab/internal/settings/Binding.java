@@ -200,7 +200,7 @@ final class Binding<T> extends SettingUpdater<T> {
     /** Lets its own setting, or a derived one, rest in the next run, unless it has a user again. */
     void restInNextTurn(SettingUpdater<?> unused) {
         released.add(unused);
-        follow();
+        coalescingTask.ask();
     }
 
     /** Waits for at most {@link #PATIENCE}. An interrupt stays set but does not end the wait, or the caller would read an old value. */
