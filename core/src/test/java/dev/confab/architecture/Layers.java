@@ -100,6 +100,8 @@ public final class Layers {
                     "settings",
                     "state",
                     "text"),
+            "dev.confab.cli.ofrep",
+            Set.of("concurrent", "flags", "http", "json", "node", "options", "replica", "settings", "state", "text"),
             "dev.confab.quarkus",
             Set.of(),
             "dev.confab.examples",
