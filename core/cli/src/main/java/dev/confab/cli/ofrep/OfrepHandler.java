@@ -12,6 +12,8 @@ import dev.confab.internal.text.Log;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -34,13 +36,15 @@ final class OfrepHandler implements HttpHandler {
     private final Evaluations evaluations;
     private final Origins origins;
     private final Executor workers;
+    private final ScheduledExecutorService timer;
     private final Semaphore requests = new Semaphore(REQUESTS_MAX);
     private boolean hasLoggedOrigin;
 
-    OfrepHandler(Evaluations evaluations, Origins origins, Executor workers) {
+    OfrepHandler(Evaluations evaluations, Origins origins, Executor workers, ScheduledExecutorService timer) {
         this.evaluations = evaluations;
         this.origins = origins;
         this.workers = workers;
+        this.timer = timer;
     }
 
     @Override
@@ -83,11 +87,17 @@ final class OfrepHandler implements HttpHandler {
             return completedFuture(refusal(503, REQUESTS_MAX + " requests are under way"));
         }
         var unused = request.client().served().thenRun(requests::release);
-        return request.body()
-                .get()
-                .copy()
-                .orTimeout(BODY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        return bodyInTime(request)
                 .handleAsync((body, failure) -> failure == null ? evaluate.apply(body) : incomplete(failure), workers);
+    }
+
+    private CompletableFuture<byte[]> bodyInTime(Request request) {
+        CompletableFuture<byte[]> body = request.body().get().copy();
+        Future<?> timeout = timer.schedule(
+                () -> body.completeExceptionally(new TimeoutException()),
+                BODY_TIMEOUT.toMillis(),
+                TimeUnit.MILLISECONDS);
+        return body.whenComplete((bytes, failure) -> timeout.cancel(false));
     }
 
     private Response incomplete(Throwable failure) {

@@ -11,6 +11,7 @@ import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 /** The open port, with its threads and its flags. Thread-safe. */
 public final class OfrepServer implements AutoCloseable {
@@ -27,6 +28,8 @@ public final class OfrepServer implements AutoCloseable {
     private final ServedFlags flags;
     private final HttpListener listener;
     private final Workers workers = new Workers(NAME, 2, OfrepHandler.REQUESTS_MAX);
+    private final ScheduledThreadPoolExecutor timer =
+            new ScheduledThreadPoolExecutor(1, task -> new Thread(task, NAME + "-timer"));
 
     /**
      * Opens the port. The instance must have values, or callers would be told that there are no flags.
@@ -36,9 +39,10 @@ public final class OfrepServer implements AutoCloseable {
     public OfrepServer(Instance instance, LayeredView view, OfrepOptions options) {
         this.flags = new ServedFlags(instance.reads().settings(), view, options.flags());
         flags.update();
+        timer.setRemoveOnCancelPolicy(true);
         this.listener = bind(options.address());
         listener.serve(
-                new OfrepHandler(new Evaluations(flags), options.origins(), workers),
+                new OfrepHandler(new Evaluations(flags), options.origins(), workers, timer),
                 instance.threads().supervisor().watch("the OFREP port"));
         logStart(new Address(options.address().host(), port()), options.flags());
     }
@@ -77,5 +81,6 @@ public final class OfrepServer implements AutoCloseable {
     public void close() {
         listener.closeAfterAnswers();
         workers.close();
+        timer.shutdownNow();
     }
 }

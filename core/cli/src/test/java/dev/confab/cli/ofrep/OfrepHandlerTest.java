@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +31,9 @@ final class OfrepHandlerTest {
 
     @AutoClose
     private final OfrepFixture fixture = new OfrepFixture("*", "HTTPS://Shop.example:443/", "http://localhost:5173");
+
+    @AutoClose("shutdownNow")
+    private final ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(1);
 
     private final Caller caller = fixture.caller;
 
@@ -131,7 +136,7 @@ final class OfrepHandlerTest {
 
     @Test
     void shouldRefuseRequestsBeyondItsLimitUntilOneIsServed() {
-        OfrepHandler handler = new OfrepHandler(new Evaluations(null), Origins.of(List.of()), task -> {});
+        OfrepHandler handler = new OfrepHandler(new Evaluations(null), Origins.of(List.of()), task -> {}, timer);
         CompletableFuture<Void> firstServed = new CompletableFuture<>();
         assertThat(handler.answer(request(firstServed))).isNotDone();
         for (int i = 1; i < OfrepHandler.REQUESTS_MAX; i++) {
