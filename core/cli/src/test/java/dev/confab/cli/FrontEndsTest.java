@@ -24,7 +24,7 @@ import dev.confab.model.Limit;
 import dev.confab.testing.TestAuthority;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,8 +42,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.env.AbstractEnvironment;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import picocli.CommandLine;
@@ -108,6 +109,18 @@ history.on-demand=true http-api.proposals=proposals http-api.clients-file=client
         assertThat(ofCommand(variables, Map.of()).options())
                 .extracting("node.history.bytesMax")
                 .isEqualTo(64_000_000L);
+    }
+
+    @Test
+    void shouldAgreeOnMebibytesAndOnDurationsOfSeveralUnits() throws Exception {
+        Map<String, String> variables = Map.of("CONFAB_HISTORY_SIZE", "96MiB", "CONFAB_LIVE_WITHIN", "1m30s");
+
+        assertThat(List.of(
+                        ofSpring(variables, Map.of()),
+                        ofCommand(variables, Map.of()).options()))
+                .allSatisfy(options -> assertThat(options)
+                        .extracting("node.history.bytesMax", "node.liveWithin")
+                        .containsExactly(96L << 20, Duration.ofSeconds(90)));
     }
 
     @Test
@@ -264,14 +277,15 @@ history.on-demand=true http-api.proposals=proposals http-api.clients-file=client
 
     private static ConfabOptions ofSpring(Map<String, String> variables, Map<String, String> file)
             throws ReflectiveOperationException {
-        Binder binder = new Binder(ConfigurationPropertySources.from(List.of(
-                new SystemEnvironmentPropertySource("systemEnvironment", Map.copyOf(variables)),
-                new MapPropertySource("file", Map.copyOf(file)),
-                new MapPropertySource("label", Map.of("confab.labels.program", "confab-node")))));
-        Constructor<?> constructor =
-                Class.forName("dev.confab.internal.spring.start.BoundOptions").getDeclaredConstructor(Binder.class);
-        constructor.setAccessible(true);
-        return new NodeLauncher((OptionSource) constructor.newInstance(binder), "", Log.of(NodeLauncher.class))
-                .options();
+        ConfigurableEnvironment environment = new AbstractEnvironment() {};
+        Stream.of(
+                        new SystemEnvironmentPropertySource("systemEnvironment", Map.copyOf(variables)),
+                        new MapPropertySource("file", Map.copyOf(file)),
+                        new MapPropertySource("label", Map.of("confab.labels.program", "confab-node")))
+                .forEach(environment.getPropertySources()::addLast);
+        Method of = Class.forName("dev.confab.internal.spring.start.BoundOptions")
+                .getDeclaredMethod("of", Environment.class);
+        of.setAccessible(true);
+        return new NodeLauncher((OptionSource) of.invoke(null, environment), "", Log.of(NodeLauncher.class)).options();
     }
 }

@@ -205,7 +205,7 @@ public final class OptionTable {
                     .is("Whether this node remembers earlier revisions."),
             Option.of("history.commits=1000", Integer.class).is("How many commits are remembered for each namespace."),
             Option.of("history.age=90d", Duration.class).is("How old a remembered commit may be."),
-            Option.of("history.size=64MB", "org.springframework.util.unit.DataSize")
+            Option.of("history.size=64MiB", "org.springframework.util.unit.DataSize")
                     .is("How large the history may be."),
             Option.of("history.on-demand=false", Boolean.class, ConfabOptions.Builder::historyOnDemand)
                     .is(

@@ -4,6 +4,7 @@ import dev.confab.internal.json.RecordShape;
 import dev.confab.internal.options.OptionSource;
 import dev.confab.internal.options.OptionTable;
 import dev.confab.internal.spring.source.BindFailure;
+import dev.confab.internal.spring.source.RuleSyntaxConverter;
 import dev.confab.settings.ByteSize;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,7 +15,12 @@ import java.util.Set;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.convert.ApplicationConversionService;
+import org.springframework.core.convert.support.GenericConversionService;
+import org.springframework.core.env.Environment;
 import org.springframework.util.unit.DataSize;
 
 /** The properties {@code confab.*}, as Spring Boot binds them. Confined to one thread. */
@@ -25,6 +31,16 @@ final class BoundOptions implements OptionSource {
 
     BoundOptions(Binder binder) {
         this.binder = binder;
+    }
+
+    /** Also reads durations and sizes such as {@code 1m30s} and {@code 64MiB}. The environment learns those only after the node has started. */
+    static BoundOptions of(Environment environment) {
+        GenericConversionService ruleSyntax = new GenericConversionService();
+        ruleSyntax.addConverter(new RuleSyntaxConverter(ApplicationConversionService.getSharedInstance()));
+        return new BoundOptions(new Binder(
+                ConfigurationPropertySources.get(environment),
+                new PropertySourcesPlaceholdersResolver(environment),
+                ruleSyntax));
     }
 
     /** What was asked for, whether it is set or not. */

@@ -109,7 +109,7 @@ public final class RunningNode {
         if (!InMemoryNodes.location(environment).isEmpty()) {
             LOG.warn("{} has no effect on a real node; it needs confab.in-memory=true", InMemoryNodes.INITIAL_VALUES);
         }
-        BoundOptions options = new BoundOptions(Binder.get(environment));
+        BoundOptions options = BoundOptions.of(environment);
         NodeLauncher launcher = new NodeLauncher(options, environment.getProperty("spring.application.name", ""), LOG);
         UnreadOptions.in(environment, options.read(), mode)
                 .forEach(name -> LOG.warn(

@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.env.YamlPropertySourceLoader;
@@ -194,12 +193,12 @@ final class SecurityPropertiesTest {
     }
 
     private Set<ConfigurationPropertyName> read() {
-        BoundOptions source = new BoundOptions(Binder.get(environment));
+        BoundOptions source = BoundOptions.of(environment);
         var unused = new NodeLauncher(source, "orders", Log.of(NodeLauncher.class));
         return source.read();
     }
 
     private NodeLauncher properties() {
-        return new NodeLauncher(new BoundOptions(Binder.get(environment)), "orders", Log.of(NodeLauncher.class));
+        return new NodeLauncher(BoundOptions.of(environment), "orders", Log.of(NodeLauncher.class));
     }
 }

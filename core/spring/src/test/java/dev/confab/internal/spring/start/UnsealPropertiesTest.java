@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.MapPropertySource;
@@ -95,7 +94,7 @@ final class UnsealPropertiesTest {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(source);
         ConfigurationPropertySources.attach(environment);
-        BoundOptions bound = new BoundOptions(Binder.get(environment));
+        BoundOptions bound = BoundOptions.of(environment);
         NodeLauncher properties = new NodeLauncher(bound, "orders", Log.of(NodeLauncher.class));
         assertThat(UnreadOptions.in(environment, bound.read(), NodeMode.REAL)).isEmpty();
         return ((NodeOptions) Objects.requireNonNull(ReflectionTestUtils.getField(properties.options(), "node")))
