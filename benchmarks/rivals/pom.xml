@@ -14,6 +14,7 @@
 
   <modules>
     <module>confab</module>
+    <module>confab-client</module>
     <module>consul</module>
     <module>zookeeper</module>
     <module>config</module>

@@ -4,7 +4,7 @@ package dev.confab.benchmarks.rivals;
 enum Product {
     BASELINE("baseline", ".", "spring-boot"),
     FOLLOWER("follower", "confab", "confab-core"),
-    CLIENT("client", "confab", "confab-core"),
+    CLIENT("client", "confab-client", "confab-client"),
     CONSUL("Consul", "consul", "spring-cloud-consul-config"),
     ZOOKEEPER("ZooKeeper", "zookeeper", "spring-cloud-zookeeper-config|curator-framework|zookeeper"),
     CONFIG_SERVER("Config Server", "config", "spring-cloud-config-client"),
