@@ -1,4 +1,4 @@
-/** Runnable programs, one in each package below this one. {@link dev.confab.examples.Launcher} starts them from Maven. */
+/** Runnable programs, one in each package below this one. {@code examples/README.md} has their commands. */
 @NullMarked
 package dev.confab.examples;
 
