@@ -109,7 +109,7 @@
 
     <confab.warnings>all,-processing</confab.warnings>
 
-    <!-- Set by the modules whose classes are rewritten, see CONTRIBUTING.md. -->
+    <!-- Set by the modules whose classes are rewritten, see docs/internals/testing.md#lambdas-and-records. -->
     <confab.desugar.phase>none</confab.desugar.phase>
 
     <!-- Set by a module that compiles test sources of another: their pattern, from the root. -->
@@ -119,9 +119,6 @@
     <confab.bundled>none</confab.bundled>
 
     <confab.javadoc.sources>${project.basedir}/src/main/java</confab.javadoc.sources>
-
-    <!-- Real configuration files for the tests; tests that want them are skipped where the folder is missing. -->
-    <confab.shared>${maven.multiModuleProjectDirectory}/../shared</confab.shared>
 
     <!-- `mvn compile exec:java` from the top runs the quickstart and nothing else. -->
     <exec.skip>true</exec.skip>
@@ -487,7 +484,6 @@
             <argLine>${confab.tests.jvm}</argLine>
             <forkCount>${confab.tests.forks}</forkCount>
             <systemPropertyVariables>
-              <confab.shared>${confab.shared}</confab.shared>
               <confab.tests.log-to-files>${confab.tests.log-to-files}</confab.tests.log-to-files>
               <junit.jupiter.execution.parallel.enabled>${confab.tests.concurrent}</junit.jupiter.execution.parallel.enabled>
               <org.slf4j.simpleLogger.defaultLogLevel>warn</org.slf4j.simpleLogger.defaultLogLevel>

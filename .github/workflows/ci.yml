@@ -1,4 +1,4 @@
-# CONTRIBUTING.md describes the parts of .ci/run.
+# docs/internals/testing.md describes the parts of .ci/run.
 name: CI
 
 on:

@@ -320,7 +320,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Runs the compiled tests with an older Spring Boot, see CONTRIBUTING.md. -->
+      <!-- Runs the compiled tests with an older Spring Boot, see docs/internals/testing.md. -->
       <id>older-spring-boot</id>
       <activation>
         <property>

@@ -90,20 +90,17 @@ public record Release(String name, String classPath) {
     }
 
     private static List<String> jars(String version) {
-        String given = System.getProperty("confab.releases", "");
-        Path releases =
-                given.isEmpty() ? Path.of(System.getProperty("confab.shared", "../shared"), "compat") : Path.of(given);
-        Path folder = releases.resolve(COMMITS.get(version)).toAbsolutePath();
+        String releases = System.getProperty("confab.releases", "");
+        String advice = "use -Dconfab.releases=$(.ci/earlier-releases)";
+        if (releases.isEmpty()) {
+            abort("this test needs the jars of " + version + "; " + advice);
+        }
+        Path folder = Path.of(releases, COMMITS.get(version)).toAbsolutePath();
         List<Path> jars = Stream.of("core", "gossip")
                 .map(module -> folder.resolve("confab-" + module + "-" + version + ".jar"))
                 .toList();
         if (!jars.stream().allMatch(Files::isRegularFile)) {
-            String problem = "the jars of " + version + " are not in " + folder
-                    + "; use -Dconfab.releases=$(.ci/earlier-releases)";
-            if (!given.isEmpty()) {
-                throw new IllegalStateException(problem);
-            }
-            abort(problem);
+            throw new IllegalStateException("the jars of " + version + " are not in " + folder + "; " + advice);
         }
         return jars.stream().map(Path::toString).toList();
     }

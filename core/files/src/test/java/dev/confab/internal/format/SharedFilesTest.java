@@ -76,8 +76,10 @@ class SharedFilesTest {
     }
 
     private static Path data() {
-        Path data = Path.of(System.getProperty("confab.shared", "../../../shared"), "data");
-        assumeTrue(Files.isDirectory(data), "no real files at " + data + "; set -Dconfab.shared to compare with them");
+        String outside = System.getenv("OUTSIDE_FILES");
+        assumeTrue(outside != null, "set OUTSIDE_FILES to compare with real files; see docs/internals/testing.md");
+        Path data = Path.of(outside, "data");
+        assumeTrue(Files.isDirectory(data), "there are no real files in " + data);
         return data;
     }
 }
