@@ -1,7 +1,4 @@
-# The command line as an image, for `confab node` and for single commands. In the root of the repository:
-#
-#   mvn -q -pl core/cli -am clean package -DskipTests
-#   docker build -f examples/kubernetes/Dockerfile -t registry.example.com/confab:0.10.0 core/cli/target
+# The command line as an image, for Kubernetes and for Compose. docs/guide/command-line.md#as-an-image says how to build it.
 FROM eclipse-temurin:25-jre
 ADD confab-*.tar.gz /opt/
 # On the PATH, so that `kubectl exec POD -- confab status` works. The launcher uses exec: the JVM gets SIGTERM, and a voter hands its vote over.

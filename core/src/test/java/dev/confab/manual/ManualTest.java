@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each Java example of the manual is code of this package, which compiles and runs, and each link and page name has a target. */
@@ -25,6 +26,10 @@ final class ManualTest {
     private static final Pattern URL = Pattern.compile("https?://\\S+");
     private static final Pattern PAGE_NAME =
             Pattern.compile("(?<![\\w-])(docs/[\\w/-]+\\.\\w+|\\w[\\w/-]*+\\.md\\b)#?([\\w-]*)");
+    /** In a dependency, or in the name of an archive, a jar or an image. */
+    private static final Pattern VERSION =
+            Pattern.compile("confab[a-z-]*(?:[-:]|</artifactId>\\s*<version>)(\\d+\\.\\d+\\.\\d+)");
+
     private static final List<Path> FILES = Repository.files().toList();
     private static final String EXAMPLES = files(
                     "(core/src/test/java/dev/confab/manual|examples/quarkus/src/main)/.*\\.java")
@@ -75,15 +80,16 @@ final class ManualTest {
         assertThat(broken).as("broken links in %s", page).isEmpty();
     }
 
-    @Test
-    void shouldListEveryPageInTheIndex() {
-        Path index = Repository.ROOT.resolve("docs/README.md");
+    @ParameterizedTest
+    @CsvSource({"docs/README.md, docs/(?!internals/).+/.+", "CONTRIBUTING.md, docs/internals/.+"})
+    void shouldListEveryPageInItsIndex(String name, String pages) {
+        Path index = Repository.ROOT.resolve(name);
         List<Path> listed = LINK.matcher(text(index))
                 .results()
                 .map(link -> index.resolveSibling(link.group(1)))
                 .toList();
 
-        assertThat(files("docs/.+/.+\\.md")).isNotEmpty().isSubsetOf(listed);
+        assertThat(files(pages + "\\.md")).isNotEmpty().isSubsetOf(listed);
     }
 
     @Test
@@ -93,6 +99,19 @@ final class ManualTest {
                 .toList();
 
         assertThat(missing).as("names of pages that do not exist").isEmpty();
+    }
+
+    @Test
+    void shouldInstallTheVersionOfTheBuild() {
+        String built = versions(Repository.ROOT.resolve("pom.xml")).findFirst().orElseThrow();
+
+        assertThat(files("README\\.md|(docs|examples|benchmarks)/.*\\.(md|yaml)"))
+                .isNotEmpty()
+                .allSatisfy(page -> assertThat(versions(page)).allMatch(built::equals, "is " + built));
+    }
+
+    private static Stream<String> versions(Path file) {
+        return VERSION.matcher(text(file)).results().map(version -> version.group(1));
     }
 
     /** An example's imports need not be adjacent in the test. */

@@ -5,14 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.model.ImportMode;
-import dev.confab.spring.Live;
 import dev.confab.spring.PropertiesChangedEvent;
 import dev.confab.spring.SourceValues;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -21,11 +17,10 @@ import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.cache.Cache;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -74,16 +69,13 @@ final class SpringExamplesTest {
         }
     }
 
-    @ConfigurationProperties("workers")
-    record WorkerProperties(@DefaultValue("1") int size) {}
-
     @Component
-    record Resizer(ThreadPoolExecutor executor, Live<WorkerProperties> workers) {
+    record PriceEvictor(Cache prices) {
 
         @EventListener
         void onChange(PropertiesChangedEvent event) {
-            if (event.hasChanged("workers")) {
-                executor.setMaximumPoolSize(workers.get().size());
+            if (event.hasChanged("prices")) {
+                prices.clear(); // they were computed from the old values
             }
         }
     }
@@ -91,13 +83,12 @@ final class SpringExamplesTest {
     /** Acts on a change. */
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
-    @EnableConfigurationProperties(WorkerProperties.class)
-    @Import(Resizer.class)
-    static class Workers {
+    @Import(PriceEvictor.class)
+    static class Prices {
 
         @Bean
-        ThreadPoolExecutor executor() {
-            return new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
+        Cache prices() {
+            return new ConcurrentMapCache("prices");
         }
     }
 
@@ -134,17 +125,20 @@ final class SpringExamplesTest {
 
     @Test
     void shouldActOnceTheBeansHaveAChange() {
-        SpringApplication application = new SpringApplication(Workers.class);
+        SpringApplication application = new SpringApplication(Prices.class);
         application.setWebApplicationType(WebApplicationType.NONE);
 
         try (ConfigurableApplicationContext context =
                 application.run("--confab.namespace=prod/acme/orders", "--confab.in-memory=true")) {
+            Cache prices = context.getBean(Cache.class);
+            prices.put("tea", 4);
+
             context.getBean(Confab.class)
                     .map("prod/acme/orders")
-                    .put("workers.size", "8")
+                    .put("prices.discount", "10")
                     .join();
 
-            await().until(() -> context.getBean(ThreadPoolExecutor.class).getMaximumPoolSize() == 8);
+            await().until(() -> prices.get("tea") == null);
         }
     }
 

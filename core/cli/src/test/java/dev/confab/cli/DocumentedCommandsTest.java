@@ -20,6 +20,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 final class DocumentedCommandsTest {
 
     private static final Path PAGE = Path.of("../../docs/reference/commands.md");
+    private static final Path JSON_PAGE = PAGE.resolveSibling("json.md");
     private static final List<String> WITHOUT_JSON = List.of("node", "agent", "help");
 
     @Test
@@ -33,8 +34,7 @@ final class DocumentedCommandsTest {
 
     @Test
     void shouldHaveARowForTheJsonOfEachCommand() throws IOException {
-        String firstColumn = Files.readAllLines(PAGE).stream()
-                .dropWhile(line -> !line.equals("## JSON"))
+        String firstColumn = Files.readAllLines(JSON_PAGE).stream()
                 .filter(line -> line.startsWith("| "))
                 .map(row -> row.substring(0, row.indexOf('|', 1)))
                 .collect(Collectors.joining());

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -55,21 +57,13 @@ final class ApiIT {
     @Test
     void shouldAnswerEachRouteAsTheJvmDoes() throws IOException {
         cluster.succeed(0, "put routes size 1");
-        List<String[]> routes = Files.readAllLines(Path.of("../../docs/reference/routes.md")).stream()
-                .filter(line -> line.matches("\\| `[A-Z]+ /v1/.*"))
-                .map(line ->
-                        line.split("`", -1)[1].replace("{namespace}", "routes").replaceAll("\\{\\w+}", "size"))
-                .map(route -> route.split(" ", 2))
-                .toList();
 
-        assertThat(routes).hasSizeGreaterThan(70).allSatisfy(route -> {
-            String body = route[0].matches("GET|DELETE") ? "" : "{\"unknown\": 1}";
-            String answer = Http.send(route[0], cluster.api(0) + route[1], body, admin);
-            String expected = Http.send(route[0], cluster.api(1) + route[1], body, admin);
-            assertThat(answer)
-                    .as("%s %s", route[0], route[1])
-                    .matches("(?s)[234]\\d\\d .*")
-                    .startsWith(expected.substring(0, 3));
+        assertThat(routes()).hasSizeGreaterThan(70).allSatisfy(route -> {
+            String path = route.path().replace("{namespace}", "routes").replaceAll("\\{\\w+}", "size");
+            String body = route.method().matches("GET|DELETE") ? "" : "{\"unknown\": 1}";
+            String answer = Http.send(route.method(), cluster.api(0) + path, body, admin);
+            String expected = Http.send(route.method(), cluster.api(1) + path, body, admin);
+            assertThat(answer).as("%s", route).matches("(?s)[234]\\d\\d .*").startsWith(expected.substring(0, 3));
         });
     }
 
@@ -154,6 +148,22 @@ final class ApiIT {
         assertThat(List.of("/", "/status.json", "/metrics", "/ready", "/live"))
                 .allSatisfy(path -> assertThat(Http.get(cluster.page(0) + path)).startsWith("200"));
         assertThat(Http.get(cluster.page(0) + "/metrics")).containsPattern("confab_info.*version=\"\\d");
+    }
+
+    private record Route(String method, String path) {}
+
+    private static List<Route> routes() throws IOException {
+        List<Route> routes = new ArrayList<>();
+        String path = "";
+        for (String line : Files.readAllLines(Path.of("../../docs/openapi.yaml"))) {
+            String name = line.strip().replace(":", "");
+            if (line.startsWith("  /")) {
+                path = name;
+            } else if (line.matches(" {4}(get|put|post|patch|delete):")) {
+                routes.add(new Route(name.toUpperCase(Locale.ROOT), path));
+            }
+        }
+        return routes;
     }
 
     private static String read(String format, String text, String encoding) throws IOException {

@@ -24,7 +24,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The format as docs/reference/formats.md describes it, built on a second implementation of HPKE and on no code of ours. */
+/** The format as docs/reference/permissions.md describes it, built on a second implementation of HPKE and on no code of ours. */
 @AccessesPartialKey
 @Tag("slow")
 class TinkTest {

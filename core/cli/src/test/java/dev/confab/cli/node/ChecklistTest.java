@@ -34,11 +34,11 @@ final class ChecklistTest {
                         .replaceAll("^#+ |[^\\w -]", "")
                         .replace(' ', '-'))
                 .contains(link[1]);
-        assertThat(Files.readAllLines(ROOT.resolve("docs/reference/production.md")))
+        assertThat(Files.readAllLines(ROOT.resolve("docs/guide/deploy.md")))
                 .filteredOn(row -> row.startsWith("| `" + check.id() + "` |"))
                 .singleElement()
                 .asString()
-                .contains(Path.of(link[0]).getFileName() + "#" + link[1] + ")");
+                .containsAnyOf(Path.of(link[0]).getFileName() + "#" + link[1] + ")", "(#" + link[1] + ")");
     }
 
     @ParameterizedTest
