@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +121,25 @@ final class AgentOfrepTest {
         afterCommand("flag off prod/web new-login");
         assertThat(afterCommand("rollback prod/web --to " + good + " --yes --wait"))
                 .contains("\"value\":true");
+    }
+
+    @Test
+    void shouldServeAScheduledFlagOnlyWhenItIsDue() {
+        start();
+
+        schedule("flags.web.sale", "tomorrow", Duration.ofDays(1));
+        schedule("flags.web.banner", "soon", Duration.ofSeconds(1));
+
+        awaitAnswer("soon");
+        assertThat(caller.all(ANN).body()).doesNotContain("sale", "tomorrow");
+    }
+
+    private void schedule(String key, String value, Duration delay) {
+        node.transaction()
+                .put(WEB, key, value)
+                .effectiveAt(Instant.now().plus(delay))
+                .commit()
+                .join();
     }
 
     @Test
