@@ -27,8 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code minutes} or {@code rounds}, whichever comes first; the seed of round n is {@code seed + n}. After a violation the
  * rounds go on with a new cluster, so that one hole does not hide the next; else the JVMs are kept. With {@code -Devery=20} a
  * round begins every 20 seconds and strikes once: {@code -Dfaults=all -Devery=20 -Dminutes=30} is the long soak. {@code -Dsecured=true}
- * adds {@link Security}, {@code -Dvoters=5} more voters, and {@code -Dolder=0.8.0} runs that release on every second node.
- * {@code -Dimage=FILE} runs a native image there instead; see {@code docs/internals/testing.md}.
+ * adds {@link Security}, {@code -Dvoters=5} more voters, and {@code -Dolder=0.8.0} runs that release, from {@code -Dconfab.releases},
+ * on every second node. {@code -Dimage=FILE} runs a native image there instead; see {@code docs/internals/testing.md}.
  */
 @Tag("soak")
 final class SoakTest {

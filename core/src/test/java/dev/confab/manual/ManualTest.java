@@ -16,7 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each Java example of the manual is code of this package, which compiles and runs, and each link and page name has a target. */
+/**
+ * Each Java example of the manual is code of this package, which compiles and runs. Each link and page name has a target, and each
+ * version to install is the POM's.
+ */
 final class ManualTest {
 
     private static final Pattern JAVA = Pattern.compile("```java\n(?:package [\\w.]+;\n)?(.*?)```", Pattern.DOTALL);
@@ -102,7 +105,7 @@ final class ManualTest {
     }
 
     @Test
-    void shouldInstallTheVersionOfTheBuild() {
+    void shouldNameOnlyTheVersionOfTheBuild() {
         String built = versions(Repository.ROOT.resolve("pom.xml")).findFirst().orElseThrow();
 
         assertThat(files("README\\.md|(docs|examples|benchmarks)/.*\\.(md|yaml)"))

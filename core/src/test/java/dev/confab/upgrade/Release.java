@@ -90,9 +90,9 @@ public record Release(String name, String classPath) {
     }
 
     private static List<String> jars(String version) {
-        String releases = System.getProperty("confab.releases", "");
+        String releases = System.getProperty("confab.releases");
         String advice = "use -Dconfab.releases=$(.ci/earlier-releases)";
-        if (releases.isEmpty()) {
+        if (releases == null) {
             abort("this test needs the jars of " + version + "; " + advice);
         }
         Path folder = Path.of(releases, COMMITS.get(version)).toAbsolutePath();

@@ -277,7 +277,7 @@ history.on-demand=true http-api.proposals=proposals http-api.clients-file=client
 
     private static ConfabOptions ofSpring(Map<String, String> variables, Map<String, String> file)
             throws ReflectiveOperationException {
-        ConfigurableEnvironment environment = new AbstractEnvironment() {};
+        ConfigurableEnvironment environment = new AbstractEnvironment() {}; // without this JVM's variables
         Stream.of(
                         new SystemEnvironmentPropertySource("systemEnvironment", Map.copyOf(variables)),
                         new MapPropertySource("file", Map.copyOf(file)),

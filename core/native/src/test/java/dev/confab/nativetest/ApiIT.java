@@ -152,6 +152,7 @@ final class ApiIT {
 
     private record Route(String method, String path) {}
 
+    /** From the OpenAPI description, in which paths are indented by two spaces and methods by four. */
     private static List<Route> routes() throws IOException {
         List<Route> routes = new ArrayList<>();
         String path = "";

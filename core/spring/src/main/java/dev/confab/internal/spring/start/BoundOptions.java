@@ -33,7 +33,7 @@ final class BoundOptions implements OptionSource {
         this.binder = binder;
     }
 
-    /** Also reads durations and sizes such as {@code 1m30s} and {@code 64MiB}. The environment learns those only after the node has started. */
+    /** Has its own converter for {@code 1m30s} and {@code 64MiB}, because the environment gets one only after the node has started. */
     static BoundOptions of(Environment environment) {
         GenericConversionService ruleSyntax = new GenericConversionService();
         ruleSyntax.addConverter(new RuleSyntaxConverter(ApplicationConversionService.getSharedInstance()));

@@ -33,7 +33,7 @@ public final class InMemoryNodes {
         return Stream.of(
                         Stream.of("confab.namespace", "confab.enabled", "confab.in-memory", INITIAL_VALUES)
                                 .map(name -> properties.bind(name, String.class).orElse("")),
-                        Stream.of(String.valueOf(new BoundOptions(properties).findList(LayerOptions.LAYERS))),
+                        Stream.of(String.valueOf(BoundOptions.of(environment).findList(LayerOptions.LAYERS))),
                         location(environment).isEmpty()
                                 ? Stream.<String>empty()
                                 : Stream.of(environment.getActiveProfiles()))

@@ -70,7 +70,7 @@ public final class RunningNode {
                 return null;
             }
             LayerOptions layers = LayerOptions.read(
-                    new BoundOptions(Binder.get(environment)), environment.getRequiredProperty("confab.namespace"));
+                    BoundOptions.of(environment), environment.getRequiredProperty("confab.namespace"));
             RunningNode node = mode.reachesCluster()
                     ? startReal(mode, environment, layers)
                     : startInMemory(mode, environment, layers, parent);
