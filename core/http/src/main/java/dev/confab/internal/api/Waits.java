@@ -59,6 +59,8 @@ final class Waits {
     void close() {
         thread.execute(() -> {
             isClosed = true;
+            // No shutdown, so that a late wait gets the same refusal as the others.
+            thread.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
             List.copyOf(waits).forEach(wait -> wait.answer.completeExceptionally(closing()));
         });
     }

@@ -26,7 +26,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -237,6 +239,24 @@ final class WaitsTest extends SharedCluster {
         listener.closeAfterAnswers();
 
         assertThat(wait.join().is("503 unavailable").text()).contains("closing");
+    }
+
+    @Test
+    void shouldLeaveNoThreadWhenTheNodeCloses() {
+        Set<Thread> before = waitThreads();
+        CompletableFuture<Answer> wait = waiting(client, "keys/prod/never/a");
+        assertThat(waitThreads()).anyMatch(thread -> !before.contains(thread));
+
+        operations.close();
+
+        wait.join().is("503 unavailable");
+        await().atMost(Duration.ofSeconds(5)).until(() -> before.containsAll(waitThreads()));
+    }
+
+    private static Set<Thread> waitThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().equals("confab-http-api-waits"))
+                .collect(Collectors.toSet());
     }
 
     private ApiClient user(Duration lifetime) {
