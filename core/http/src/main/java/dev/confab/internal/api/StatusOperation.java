@@ -24,15 +24,20 @@ import dev.confab.rollout.PendingRestarts;
 import dev.confab.runtime.ClusterReport;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Asks all nodes who votes and what is wrong. Their problems may quote any value, so it needs {@code READ} on everything. */
 final class StatusOperation {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
+    /** How many probes may be unanswered at a time. Each opens a connection, which is costly with TLS. */
+    private static final int PROBES_MAX = 32;
 
     private static final int BROKEN_LISTS_MAX = 1_000;
     private static final int QUOTAS_MAX = 1_000;
@@ -43,7 +48,7 @@ final class StatusOperation {
         Confab confab = call.confab();
         call.requireReadable(Grant.EVERYTHING);
         awaitPeerHeads(
-                confab, call.query().duration("wait", ApiLimits.STATUS_WAIT_MAX).orElse(Duration.ofSeconds(1)));
+                call, call.query().duration("wait", ApiLimits.STATUS_WAIT_MAX).orElse(Duration.ofSeconds(1)));
         ClusterReport cluster = confab.inspect().join();
         Answers<List<PendingRestart>> applications =
                 call.node().surveys().restarts(client -> true).join();
@@ -150,15 +155,27 @@ final class StatusOperation {
                 Optional.of(Duration.ZERO));
     }
 
-    /** Living nodes tell a newcomer how far they are within a second, as a rule. */
-    private static void awaitPeerHeads(Confab confab, Duration atMost) {
+    /** Probes the nodes that were never heard: by the regular probes, a newcomer hears only two a second. */
+    private static void awaitPeerHeads(Call call, Duration atMost) {
         long untilNanos = System.nanoTime() + atMost.toNanos();
+        Set<PeerId> probed = new HashSet<>();
         try {
-            while (System.nanoTime() - untilNanos < 0
-                    && confab.peers().stream()
-                            .anyMatch(node -> !isCommand(node)
-                                    && !node.state().isGone()
-                                    && node.head().isEmpty())) {
+            while (System.nanoTime() - untilNanos < 0) {
+                List<PeerId> unheard = call.confab().peers().stream()
+                        .filter(node -> !isCommand(node)
+                                && !node.state().isGone()
+                                && node.head().isEmpty())
+                        .limit(PROBES_MAX)
+                        .map(node -> PeerId.of(node.node()))
+                        .toList();
+                if (unheard.isEmpty()) {
+                    return;
+                }
+                for (PeerId node : unheard) {
+                    if (probed.add(node)) {
+                        call.node().cluster().probe(node);
+                    }
+                }
                 Thread.sleep(POLL_INTERVAL.toMillis());
             }
         } catch (InterruptedException e) {

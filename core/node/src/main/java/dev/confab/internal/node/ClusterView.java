@@ -58,6 +58,11 @@ public final class ClusterView {
                 .toList();
     }
 
+    /** Probes that node out of turn, and does not wait: {@link #peers} will have its answer. */
+    public void probe(PeerId node) {
+        context.threads().loop().execute(() -> context.gossip().addressOf(node).ifPresent(context.gossip()::probe));
+    }
+
     /** Tells that listener of nodes that come and go. */
     public Subscription listen(PeerListener listener) {
         return watches.add(listener::onPeer);
