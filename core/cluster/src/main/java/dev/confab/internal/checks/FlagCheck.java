@@ -24,11 +24,14 @@ final class FlagCheck implements Check {
     }
 
     private static boolean mayBreakList(State state, String namespace, String key, @Nullable String value) {
+        if (FlagIndex.flagsNaming(state, key).isEmpty()) {
+            return false;
+        }
         boolean isHarmless = value != null
                 && value.length() < SHORT_LIST_CHARS
                 && !FlagLayers.hasLineBreak(value)
                 && state.namespace(namespace).value(key) != null;
-        return !isHarmless && !FlagIndex.flagsNaming(state, key).isEmpty();
+        return !isHarmless;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.confab.internal.layers;
 import dev.confab.internal.state.NameRules;
 import dev.confab.internal.state.SystemNamespaces;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -27,12 +28,14 @@ public final class LayerList {
 
     /** The layers of an application that adds none: the namespace, its parents and {@code global}. Checks nothing. */
     public static List<String> usual(String namespace) {
-        Set<String> names = new LinkedHashSet<>();
+        List<String> names = new ArrayList<>();
         for (int end = namespace.length(); end > 0; end = namespace.lastIndexOf('/', end - 1)) {
             names.add(namespace.substring(0, end));
         }
-        names.add(GLOBAL);
-        return List.copyOf(names);
+        if (!names.contains(GLOBAL)) {
+            names.add(GLOBAL);
+        }
+        return Collections.unmodifiableList(names);
     }
 
     /** The added layers of a list that begins with its namespace. */
