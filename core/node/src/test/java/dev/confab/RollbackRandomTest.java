@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -112,6 +114,7 @@ final class RollbackRandomTest {
         expect(rollback, expected);
         if (!isSo(expected)) {
             commit(expected);
+            rollbacks.computeIfAbsent(namespace, absent -> new TreeMap<>()).put((long) maps.size() - 1, to);
         }
         return "rollback of some keys of " + namespace + " to " + to;
     }
@@ -159,13 +162,33 @@ final class RollbackRandomTest {
             if (to != null) {
                 assertThat(commit.rollbackTo()).as("%s: %s", when, commit).hasValue(to);
             }
-            made.tailMap(commit.revision(), false).entrySet().stream()
-                    .filter(rollback -> rollback.getValue() < commit.revision())
-                    .findFirst()
-                    .ifPresent(rollback -> assertThat(commit.rolledBackBy().orElseThrow())
-                            .as("%s: %s", when, commit)
-                            .isLessThanOrEqualTo(rollback.getKey()));
+            assertThat(commit.rolledBackBy())
+                    .as("%s: %s", when, commit)
+                    .isEqualTo(commit.changes().stream()
+                            .flatMapToLong(step -> undoing(namespace, step.key(), commit.revision()).stream())
+                            .min());
         }
+    }
+
+    /** Replays the rollbacks of one key: each goes on from the state at its target. */
+    private OptionalLong undoing(String namespace, String key, long revision) {
+        TreeMap<Long, OptionalLong> markAt = new TreeMap<>(Map.of(revision, OptionalLong.empty()));
+        rollbacks
+                .getOrDefault(namespace, new TreeMap<>())
+                .tailMap(revision, false)
+                .forEach((rollback, to) -> {
+                    if (!Objects.equals(
+                            at(namespace, rollback - 1).get(key),
+                            at(namespace, rollback).get(key))) {
+                        OptionalLong last = markAt.lastEntry().getValue();
+                        markAt.put(
+                                rollback,
+                                to >= revision
+                                        ? markAt.floorEntry(to).getValue()
+                                        : OptionalLong.of(last.orElse(rollback)));
+                    }
+                });
+        return markAt.lastEntry().getValue();
     }
 
     private void commit(Map<String, SortedMap<String, String>> changed) {

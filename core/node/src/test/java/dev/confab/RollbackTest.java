@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,11 +83,67 @@ final class RollbackTest {
         assertThat(commits.get(1).rollbackTo()).hasValue(bad);
         assertThat(commits.get(2).rollbackTo()).hasValue(good);
         assertThat(commits.get(2).rolledBackBy()).hasValue(redo);
-        assertThat(commits.get(3).rolledBackBy()).hasValue(undo);
+        assertThat(commits.get(3).rolledBackBy()).isEmpty();
         assertThat(commits.get(4).rolledBackBy()).isEmpty();
         assertThat(billing.history(ALL).commits().get(0))
                 .satisfies(commit -> assertThat(commit.rolledBackBy()).isEmpty())
                 .returns(other, PastCommit::revision);
+    }
+
+    @Test
+    void shouldMarkACommitAgainIfTheUndoOfItsUndoIsUndone() {
+        orders.put("a", "1").join();
+        long bad = orders.put("a", "2").join().revision();
+        long undo = undo(bad, "a");
+        long redo = undo(undo, "a");
+        assertThat(marks()).isEqualTo(Map.of(undo, redo));
+
+        long again = undo(redo, "a");
+
+        assertThat(marks()).isEqualTo(Map.of(bad, undo, redo, again));
+    }
+
+    @Test
+    void shouldKeepTheMarkOfACommitOfWhichOnlyOneKeyIsRedone() {
+        long both = orders.importValues(Map.of("a", "1", "b", "1"), ImportMode.REPLACE)
+                .join()
+                .outcome()
+                .revision();
+        long undo = undo(both, "a", "b");
+
+        long redo = undo(undo, "a");
+
+        assertThat(marks()).isEqualTo(Map.of(both, undo, undo, redo));
+        assertThat(orders.history("a", ALL).commits().get(2).rolledBackBy()).isEmpty();
+    }
+
+    @Test
+    void shouldNotMarkCommitsWhoseKeysARollbackLeftAlone() {
+        long good = orders.put("a", "1").join().revision();
+        orders.put("a", "2").join();
+        orders.put("a", "1").join();
+        long bad = orders.put("b", "1").join().revision();
+
+        long undo = orders.rollback().to(good).commit().join().revision();
+
+        assertThat(marks()).isEqualTo(Map.of(bad, undo));
+    }
+
+    private long undo(long revision, String... keys) {
+        return confab.rollback()
+                .keys(ORDERS, keys)
+                .to(revision - 1)
+                .commit()
+                .join()
+                .revision();
+    }
+
+    /** By commit, the rollback that undid it. */
+    private Map<Long, Long> marks() {
+        return orders.history(ALL).commits().stream()
+                .filter(commit -> commit.rolledBackBy().isPresent())
+                .collect(Collectors.toMap(
+                        PastCommit::revision, commit -> commit.rolledBackBy().orElseThrow()));
     }
 
     @Test

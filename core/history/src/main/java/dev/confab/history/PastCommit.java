@@ -14,7 +14,8 @@ import java.util.OptionalLong;
  * @param reason why; may be empty
  * @param changes sorted by key
  * @param rollbackTo the revision to which it rolled this namespace back, or some keys of it; absent where it is no rollback
- * @param rolledBackBy the first rollback that undid it, or some of it, as far as this node remembers
+ * @param rolledBackBy the first rollback that undid it, or some of it, as far as this node remembers. A rollback counts only for the keys
+ *     that it changed, and only until it is rolled back itself
  * @param moves as {@link Comparison#moves}; a commit may have these and no {@code changes}. None in the history of one key
  * @param expiries as {@link Comparison#expiries}. In the history of a namespace, a commit may have these and no {@code changes}
  * @param droppedKeys the keys of this namespace that a scheduled change was to write, if this commit dropped it; sorted. It then has no

@@ -60,7 +60,7 @@ final class NamespaceIndex {
     }
 
     /** Of 63 bits, mixed as in SplitMix64. Among a million keys, two are equal with a chance of 1 in 10 million. */
-    private static long hash(String key) {
+    static long hash(String key) {
         long hash = key.length();
         for (int i = 0; i < key.length(); i++) {
             hash = (hash + 0x9e3779b97f4a7c15L + key.charAt(i)) * 0xbf58476d1ce4e5b9L;

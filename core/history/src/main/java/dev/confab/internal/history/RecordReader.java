@@ -8,7 +8,6 @@ import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.replica.GroupedCommit;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
-import dev.confab.internal.state.DroppedSchedule;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.text.Log;
@@ -26,7 +25,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +85,7 @@ final class RecordReader implements AutoCloseable {
             Commit commit = read.commitRecord().commit();
             List<KeyStep> steps = steps(read, namespace, key);
             List<String> keys = steps.stream().map(KeyStep::key).toList();
+            boolean reorders = commit.touches(SystemNamespaces.order(namespace)::equals);
             commits.add(new PastCommit(
                     revision,
                     commit.time(),
@@ -95,9 +94,7 @@ final class RecordReader implements AutoCloseable {
                     commit.reason(),
                     steps,
                     Rollbacks.rollbackTo(rollbacks, revision),
-                    DroppedSchedule.isIn(commit)
-                            ? OptionalLong.empty()
-                            : Rollbacks.rolledBackBy(rollbacks, revision, keys),
+                    Rollbacks.rolledBackBy(rollbacks, revision, keys, reorders),
                     List.of(),
                     List.of(),
                     List.of(),
