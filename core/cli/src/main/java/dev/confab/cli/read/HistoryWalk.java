@@ -101,7 +101,14 @@ final class HistoryWalk {
         Map<String, List<KeyMove>> moves = new TreeMap<>(commit.movesByNamespace());
         moves.keySet().removeIf(name -> !tree.contains(name));
         return new AuditedCommit(
-                commit.revision(), commit.time(), commit.author(), commit.node(), commit.reason(), changes, moves);
+                commit.revision(),
+                commit.time(),
+                commit.author(),
+                commit.node(),
+                commit.reason(),
+                changes,
+                moves,
+                commit.cannotUndo());
     }
 
     private ApiRequest nextPage(ApiRequest request, long wanted) {

@@ -19,6 +19,7 @@ import dev.confab.internal.api.message.HistoryMessages.Hole;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.rollout.Rollouts;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -107,9 +108,7 @@ final class HistoryOperations {
         while (pager.hasRoom()) {
             AuditPage page = call.confab().audit(pager.nextPiece());
             for (AuditEntry entry : page.entries()) {
-                List<AuditChange> changes = entry.changes().stream()
-                        .filter(change -> readsAll || mayRead(call, change))
-                        .toList();
+                List<AuditChange> changes = readsAll ? entry.changes() : readable(call, entry);
                 if (entry.isCommitted()
                         && (readsAll || !changes.isEmpty())
                         && pager.admit(
@@ -122,7 +121,8 @@ final class HistoryOperations {
                             entry.node(),
                             new NoteTexts(call).reasonOf(entry),
                             changes,
-                            moves(call, entry.revision(), changes)));
+                            moves(call, entry.revision(), changes),
+                            !canUndo(call, entry)));
                 }
             }
             holes.addAll(page.holes());
@@ -132,6 +132,32 @@ final class HistoryOperations {
         long end = pager.next().orElse(0L);
         return new AuditView(
                 commits, views(holes), dropped.filter(revision -> revision > end), pager.beginning(), pager.next());
+    }
+
+    /** A rollout is named beside the changes that it explains, to those who may read all of it. */
+    private static List<AuditChange> readable(Call call, AuditEntry entry) {
+        if (entry.changes().stream().noneMatch(change -> mayRead(call, change))) {
+            return List.of();
+        }
+        return entry.changes().stream()
+                .filter(change -> mayRead(call, change) || isReadableRollout(call, change))
+                .toList();
+    }
+
+    private static boolean isReadableRollout(Call call, AuditChange change) {
+        return change.what().equals("rollout")
+                && Rollouts.find(call.state(), change.key())
+                        .filter(rollout -> rollout.namespaces().stream().allMatch(call::mayReadBelow))
+                        .isPresent();
+    }
+
+    /** An undo reads each namespace of the commit as it was before. */
+    private static boolean canUndo(Call call, AuditEntry entry) {
+        return entry.changes().stream()
+                .filter(change -> change.what().equals("value") || change.what().equals("order"))
+                .map(AuditChange::namespace)
+                .distinct()
+                .allMatch(name -> call.mayRead(name) && call.node().history().oldestReadable(name) < entry.revision());
     }
 
     /** A node without a disk drops the commits that exceed the bound of their namespace, although it keeps older ones of others. */

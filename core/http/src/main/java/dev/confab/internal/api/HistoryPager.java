@@ -28,6 +28,7 @@ final class HistoryPager {
     private final Call call;
     private final @Nullable String namespace;
     private final @Nullable String key;
+    private final long since;
     private long commitsLeft;
     private long bytesLeft;
     private long largestPieceBytes;
@@ -40,6 +41,7 @@ final class HistoryPager {
         this.call = call;
         this.namespace = namespace;
         this.key = key;
+        this.since = call.query().number("since").orElse(0L);
         this.commitsLeft = call.query().number("last").orElse(20L);
         this.bytesLeft = call.pageBytes();
         this.next = Optional.of(
@@ -79,7 +81,8 @@ final class HistoryPager {
     private HistoryRange piece(@Nullable String name, long upTo, long wanted) {
         List<Integer> sizes = call.node()
                 .history()
-                .recordBytes(name, key, HistoryRange.last((int) wanted).upTo(upTo), PIECE_BYTES);
+                .recordBytes(
+                        name, key, HistoryRange.last((int) wanted).after(since).upTo(upTo), PIECE_BYTES);
         int count = sizes.size();
         long bytes = sizes.stream().mapToLong(Integer::longValue).sum();
         try {
@@ -91,7 +94,7 @@ final class HistoryPager {
         }
         largestPieceBytes = Math.max(largestPieceBytes, bytes);
         scanned += Math.max(1, count);
-        return HistoryRange.last(Math.max(1, count)).upTo(upTo);
+        return HistoryRange.last(Math.max(1, count)).after(since).upTo(upTo);
     }
 
     /** Returns whether the page takes that commit. The first one that it does not take begins the next. */

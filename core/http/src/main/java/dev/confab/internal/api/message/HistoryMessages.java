@@ -105,6 +105,7 @@ public interface HistoryMessages {
             Optional<Long> next)
             implements Page<AuditedCommit> {}
 
+    /** With {@code cannotUndo} if it also changed namespaces that the caller may not read, or the values from before it are gone. */
     record AuditedCommit(
             long revision,
             Instant time,
@@ -112,8 +113,20 @@ public interface HistoryMessages {
             String node,
             String reason,
             List<AuditChange> changes,
-            Map<String, List<KeyMove>> movesByNamespace)
+            Map<String, List<KeyMove>> movesByNamespace,
+            @Json.Flag boolean cannotUndo)
             implements Dated {}
+
+    record SchedulePage(List<ScheduleCommit> commits, Optional<Long> next) {}
+
+    record ScheduleCommit(long revision, Instant time, String author, String reason, List<PastSchedule> schedules) {}
+
+    /** What a commit did to a schedule, with the author and the reason of that schedule. */
+    record PastSchedule(
+            String id, String event, Instant due, String author, String reason, List<ScheduledChange> changes) {}
+
+    /** Without {@code after} if it removes the key. */
+    record ScheduledChange(String namespace, String key, Optional<String> after) {}
 
     record EventPage(String position, @Json.Flag boolean sealed, List<EventView> events) {}
 
