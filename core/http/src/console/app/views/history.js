@@ -1,58 +1,98 @@
 // The past of a namespace or key.
 import { h } from '../preact.js';
-import { useApi } from '../api.js';
+import { send, useApi, useMissingGrant, useReading } from '../api.js';
 import { Changes, isEmpty } from '../changes.js';
+import { toMoment, toTyped } from '../moments.js';
+import { exists } from '../naming.js';
+import { isOfProposal } from '../proposals/names.js';
 import { withoutMark } from '../save.js';
 import { Form, all, badge, field, go, link, loaded, muted, note, pages, row, some, submit, time } from '../ui.js';
 import { keyName } from '../values.js';
+import { scheduleBadges, scheduleDetails, useWithSchedules } from './past-schedules.js';
 import { pathTitle } from './tree.js';
 
 const DROPPED_KEYS_MAX = 10;
+
+/** @typedef {Api['History']['commits'][number]} Commit */
 
 /** @param {import('../ui.js').ViewProps} props */
 export function History({ at }) {
     const { ns, key, upTo } = at;
     const page = useApi('History', 'history/-', { query: { namespaceName: ns, key, upTo, pageBytes: 200_000 } });
-    /** @param {Api['History']['commits'][number]} commit */
-    const card = ({ revision, author, reason, rolledBackBy, droppedKeys = [], brokenRules = [], ...commit }) =>
-        h(
-            'section',
-            { class: 'card', key: revision },
-            row(
-                h('h2', null, `Revision ${revision}`),
-                author,
-                muted(time(commit.time)),
-                rolledBackBy && badge('info', `undone by ${rolledBackBy}`),
-                droppedKeys.length > 0 && badge('bad', 'schedule dropped'),
-            ),
-            reason && h('p', null, withoutMark(reason)),
-            droppedKeys.length > 0 ? dropped(droppedKeys, brokenRules) : h(Changes, { difference: commit, reveal: page.reveal }),
-            row(
-                link('Roll back to before this', 'rollback', { ns, key, to: revision - 1 }),
-                !isEmpty({ ...commit, expiries: [] }) && link('Undo this commit', 'undo', { ns, revision }),
-                link('Compare with now', 'difference', { ns, from: revision }),
-                link('Who has it', 'arrival', { ns, revision }),
-            ),
+    const merged = useWithSchedules(page.data, at);
+    const missing = useMissingGrant([ns]);
+    const shared = useApi('SharedCommits', page.data ? 'shared-commits/-' : '', {
+        query: { namespaceName: ns, key, since: page.data?.next ?? 0 },
+    });
+    /** @param {Commit} commit */
+    function actions({ revision, rolledBackBy, ...commit }) {
+        const isReadable = !page.data?.holes?.some(({ from }) => from > revision);
+        const mayWrite = isReadable && !missing && !commit.changes.some((change) => isOfProposal({ namespace: ns, key: change.key }));
+        const isForeign = shared.data?.commits.some((each) => each.revision === revision && each.unreadable > 0);
+        // Of several changes, a rollback may have undone only some.
+        const isUndone = rolledBackBy && commit.changes.length <= 1;
+        const hasUndo = mayWrite && !isUndone && !isEmpty({ ...commit, expiries: [] });
+        return row(
+            mayWrite && link('Roll back to before this', 'rollback', { ns, key, to: revision - 1 }),
+            hasUndo && !isForeign && link('Undo this commit', 'undo', { ns, revision }),
+            isReadable && link('Compare with now', 'difference', { ns, from: revision }),
+            link('Who has it', 'arrival', { ns, revision }),
+            hasUndo && isForeign && muted('It also changed namespaces that you may not read. An administrator can undo it whole.'),
         );
+    }
+    /** @param {(typeof merged.entries)[number]} entry */
+    function card({ made, commit, schedules }) {
+        const droppedKeys = commit?.droppedKeys ?? [];
+        const isDrop = droppedKeys.length > 0;
+        return h(
+            'section',
+            { class: 'card', key: made.revision },
+            row(
+                h('h2', null, `Revision ${made.revision}`),
+                made.author,
+                muted(time(made.time)),
+                commit?.rolledBackBy && badge('info', `undone by ${commit.rolledBackBy}`),
+                isDrop ? badge('bad', 'schedule dropped') : scheduleBadges(schedules),
+            ),
+            made.reason && h('p', null, withoutMark(made.reason)),
+            schedules.map((schedule) => scheduleDetails(schedule, merged.reveal)),
+            isDrop && schedules.length === 0 && dropped(droppedKeys),
+            commit?.brokenRules?.map((rule) => h('p', null, 'It broke the rule ', keyName(rule), '.')),
+            commit && !isDrop && [h(Changes, { difference: commit, reveal: page.reveal }), actions(commit)],
+        );
+    }
+    const nothing = merged.next
+        ? h('p', { class: 'empty' }, 'These revisions did not change this. Older ones may have.')
+        : h(IfKnown, { ns }, h('p', { class: 'empty' }, 'The history has no change of this.'));
     return all(
         pathTitle(ns, key ? `History of ${key} in ` : 'History of '),
         moments(at),
         !key && h(WithoutBelow, { ns }),
-        loaded(page, ({ commits, next, ...rest }) => [
-            omissions(rest),
-            commits.length > 0 ? commits.map(card) : h('p', { class: 'empty' }, 'The history has no change of this.'),
-            pages('history', at, 'upTo', next),
+        loaded(page, (data) => [
+            omissions(data),
+            merged.failure,
+            missing && merged.entries.length > 0 && h('p', null, muted(`To undo a change or roll back, you need WRITE on ${ns}.`)),
+            merged.entries.length > 0 ? merged.entries.map(card) : loaded({ data: merged.isRead }, () => nothing),
+            pages('history', at, 'upTo', merged.next),
         ]),
     );
 }
 
-/** @param {string[]} keys @param {string[]} rules */
-const dropped = (keys, rules) =>
+/** @param {string[]} keys */
+const dropped = (keys) =>
     all(
         h('p', null, 'A scheduled change was refused when it was due, so these keys were not changed:'),
         some(keys, DROPPED_KEYS_MAX, 'key', (shown) => shown.map((key) => h('div', null, keyName(key)))),
-        rules.map((rule) => h('p', null, 'It broke the rule ', keyName(rule), '.')),
     );
+
+/** Explains an empty answer, which is the same for a mistyped name. @param {{ns: string, children?: Children}} props */
+export function IfKnown({ ns, children }) {
+    return loaded(
+        useReading(ns, async () => ({ isKnown: await exists(ns) })),
+        ({ isKnown }) =>
+            isKnown ? children : note('warn', `There is no namespace ${ns}. Check its name, or `, link('browse', 'browse'), '.'),
+    );
+}
 
 /** For a view of one namespace, if the user may read others below it. @param {{ns: string}} props */
 export function WithoutBelow({ ns }) {
@@ -79,27 +119,39 @@ export const omissions = ({ holes, newestDropped, begins }) =>
 /** @param {import('../ui.js').ViewProps} props */
 export function Difference({ at }) {
     const found = useApi('Difference', 'differences/-', { query: { namespaceName: at.ns, from: at.from, to: at.to } });
+    const missing = useMissingGrant([at.ns]);
     return all(
         pathTitle(at.ns, 'Two moments of '),
         moments(at),
         h(WithoutBelow, { ns: at.ns }),
-        loaded(found, (data) => [
-            h(Changes, { difference: data, reveal: found.reveal, titles: [`At ${at.from}`, at.to ? `At ${at.to}` : 'Now'] }),
-            row(link(`Roll back to ${at.from}`, 'rollback', { ns: at.ns, to: at.from })),
-        ]),
+        loaded(found, (data) => {
+            const titles = [`At ${toTyped(at.from)}`, at.to ? `At ${toTyped(at.to)}` : 'Now'];
+            const changes = h(Changes, { difference: data, reveal: found.reveal, titles });
+            return isEmpty(data)
+                ? h(IfKnown, { ns: at.ns }, changes)
+                : [changes, !missing && row(link(`Roll back to ${toTyped(at.from)}`, 'rollback', { ns: at.ns, to: at.from }))];
+        }),
     );
 }
 
 /** @param {Record<string, string>} at */
 function moments({ ns, from, to }) {
+    /** A label may look like a date. @param {string} typed */
+    async function moment(typed) {
+        const labels = /^\d{4}-/.test(typed) ? (await send('Labels', 'labels/-', { query: { namespaceName: ns } })).labels : {};
+        return Object.hasOwn(labels, typed) ? typed : toMoment(typed);
+    }
+    /** @param {Record<string, string>} given */
+    const onSubmit = async (given) =>
+        go('difference', { ns, from: await moment(given.from.trim()), to: (await moment(given.to.trim())) || null });
     return h(
         Form,
-        { onSubmit: (given) => go('difference', { ns, from: given.from, to: given.to || null }) },
+        { onSubmit },
         row(
-            field('From', { name: 'from', defaultValue: from, required: true }),
-            field('To', { name: 'to', defaultValue: to, placeholder: 'now' }),
+            field('From', { name: 'from', defaultValue: toTyped(from), required: true, pattern: '.*\\S.*' }),
+            field('To', { name: 'to', defaultValue: toTyped(to), placeholder: 'now' }),
             submit('Show the difference'),
         ),
-        muted('A revision, a label, or a time such as 2026-12-24T18:00:00Z.'),
+        muted('A revision, a label, or your local time, such as 2026-12-24 18:00. A date alone means the start of that day.'),
     );
 }

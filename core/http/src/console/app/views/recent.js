@@ -7,7 +7,9 @@ import { isOfProposal, nameAt } from '../proposals/names.js';
 import { withoutMark } from '../save.js';
 import { address, all, authorship, badge, link, loaded, muted, row, some, table } from '../ui.js';
 import { keyName } from '../values.js';
+import { eventParts, isShown } from './events.js';
 import { omissions } from './history.js';
+import { scheduleBadges, scheduleDetails, useWithSchedules } from './past-schedules.js';
 
 const COMMITS_MAX = 8;
 
@@ -15,26 +17,34 @@ const PAGE_BYTES = 200_000;
 
 const CHANGES_MAX = 3;
 
+/** They go into an address. The preview checks all. */
+const CHECKED_NAMESPACES_MAX = 10;
+
 /** @typedef {Api['Audit']['commits'][number]} Commit */
 
 /** @param {import('../ui.js').ViewProps} props */
 export function Recent({ at: { upTo } }) {
     const page = useApi('Audit', 'history', { query: { last: COMMITS_MAX, pageBytes: PAGE_BYTES, upTo } });
-    return loaded(page, ({ commits, next, ...rest }) => [
-        omissions(rest),
-        h(
-            'div',
-            { class: 'recent' },
-            table(
-                ['By', 'Change', 'Actions'],
-                commits.flatMap((commit) =>
-                    isAboutProposals(commit)
-                        ? proposalRows(commit)
-                        : [[authorship(commit), h(Summary, { key: commit.revision, commit, reveal: page.reveal }), undo(commit)]],
-                ),
-                next ? 'These revisions changed nothing that you may read.' : 'The history has no change that you may read.',
-            ),
-        ),
+    const { entries, next, reveal, failure } = useWithSchedules(page.data, { upTo });
+    /** @param {(typeof entries)[number]} entry @returns {Children[][]} */
+    function rows({ made, commit, schedules }) {
+        if (commit && isAboutProposals(commit) && schedules.length === 0) {
+            return proposalRows(commit);
+        }
+        const { revision } = made;
+        const summary = all(
+            scheduleBadges(schedules),
+            schedules.map((schedule) => scheduleDetails(schedule, reveal, historyLink)),
+            commit && h(Summary, { key: revision, commit, hasSchedules: schedules.length > 0, reveal: page.reveal }),
+            muted([`Revision ${revision}`, withoutMark(made.reason).trim()].filter(Boolean).join(': ')),
+        );
+        return [[authorship(made), summary, commit && h(Undo, { key: revision, commit })]];
+    }
+    const ifEmpty = next ? 'These revisions changed nothing that you may read.' : 'The history has no change that you may read.';
+    return loaded(page, (data) => [
+        omissions(data),
+        failure,
+        h('div', { class: 'recent' }, table(['By', 'Change', 'Actions'], entries.flatMap(rows), ifEmpty)),
         row(upTo && link('Latest changes', 'browse'), next && link('Older changes', 'browse', { upTo: next })),
     ]);
 }
@@ -54,27 +64,24 @@ function proposalRows(commit) {
         : [];
 }
 
-/** @param {{commit: Commit, reveal: import('../values.js').Reveal}} props */
-function Summary({ commit: { revision, reason, changes, movesByNamespace: moves = {} }, reveal }) {
-    /** A list is saved whole, so some of its items may have the value that they had. @param {Commit['changes'][number]} change */
-    const isChangedValue = ({ what, before, after }) => what === 'value' && (before !== after || hasMask(after ?? ''));
+/** A list is saved whole, so some of its items may have the value that they had. @param {Commit['changes'][number]} change */
+const isChangedValue = (change) =>
+    change.what === 'value' && !isOfProposal(change) && (change.before !== change.after || hasMask(change.after ?? ''));
+
+/** @param {{commit: Commit, hasSchedules: boolean, reveal: import('../values.js').Reveal}} props */
+function Summary({ commit, hasSchedules, reveal }) {
+    const { changes, movesByNamespace: moves = {} } = commit;
     const listed = [
         ...changes.filter(isChangedValue),
         ...Object.entries(moves).flatMap(([namespace, own]) => own.map((move) => ({ namespace, move }))),
-        ...changes.filter(({ what, namespace }) => what !== 'value' && !(what === 'order' && Object.hasOwn(moves, namespace))),
+        ...changes.filter((change) => isShown(change, commit, hasSchedules)),
     ];
     /** @param {(typeof listed)[number]} item */
     function parts(item) {
         if ('move' in item) {
             return [badge('info', 'order'), h('div', null, movedKeys(item.move)), h('div', null, place(item.move))];
-        } else if (item.what === 'expiry') {
-            return [keyName(item.key), badge('warn', item.after ? 'temporary' : 'no longer temporary')];
-        } else if (item.what === 'dropped') {
-            return [keyName(item.key), badge('bad', 'schedule dropped')];
-        } else if (item.what === 'limit' || item.what === 'rules') {
-            return [badge('info', item.what), keyName(item.key), [item.before, item.after].filter(Boolean).join(' → ')];
         } else if (item.what !== 'value') {
-            return [badge('info', item.what), keyName(item.key)];
+            return eventParts(item, (key) => reveal(key, item.namespace));
         }
         const [first, second] = sides(item, (key) => reveal(key, item.namespace));
         return [keyName(item.key), second ? h('div', { class: 'change' }, first, '→', second) : h('div', { class: 'wide' }, first)];
@@ -83,16 +90,19 @@ function Summary({ commit: { revision, reason, changes, movesByNamespace: moves 
     const line = (item) => h('div', { class: 'changes change' }, historyLink(item.namespace), parts(item));
     return all(
         some(listed, CHANGES_MAX, 'change', (shown) => shown.map(line)),
-        listed.length === 0 && 'No value differs.',
-        muted([`Revision ${revision}`, withoutMark(reason).trim()].filter(Boolean).join(': ')),
+        listed.length === 0 && !hasSchedules && h('div', null, 'No value differs.'),
     );
 }
 
 /** Grants, rollouts and scheduled changes may belong to no one namespace. @param {string} ns */
-const historyLink = (ns) => (/^$|\*$/.test(ns) ? ns : link(ns, 'history', { ns }));
+const historyLink = (ns) => (ns.endsWith('*') ? 'All namespaces' : ns && link(ns, 'history', { ns }));
 
-/** @param {Commit} commit */
-function undo({ revision, changes, movesByNamespace: moves = {} }) {
-    const ns = changes.find(({ what }) => what === 'value')?.namespace ?? Object.keys(moves)[0];
-    return ns && h('a', { href: address('undo', { ns, revision }), 'aria-label': `Undo revision ${revision}` }, 'Undo');
+/** Only if the user can do it. @param {{commit: Commit}} props */
+function Undo({ commit: { revision, changes, cannotUndo, movesByNamespace: moves = {} } }) {
+    const values = changes.filter(isChangedValue).map(({ namespace }) => namespace);
+    const names = cannotUndo ? [] : [...new Set([...values, ...Object.keys(moves)])];
+    const query = { namespace: names.slice(0, CHECKED_NAMESPACES_MAX), right: 'WRITE' };
+    const { data } = useApi('MissingRight', names.length > 0 ? 'rights' : '', { query });
+    const href = address('undo', { ns: names[0], revision });
+    return data && !data.missing ? h('a', { href, 'aria-label': `Undo revision ${revision}` }, 'Undo') : null;
 }

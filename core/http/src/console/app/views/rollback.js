@@ -2,14 +2,16 @@
 import { h, useRef, useState } from '../preact.js';
 import { Problem, useApi } from '../api.js';
 import { differences, isEmpty } from '../changes.js';
+import { toTyped } from '../moments.js';
 import { save } from '../save.js';
-import { Form, all, count, go, link, loaded, muted, note, reasonField, submit } from '../ui.js';
+import { Form, address, all, count, go, loaded, muted, note, reasonField, submit } from '../ui.js';
 import { verdict } from '../values.js';
 import { useWork } from '../work.js';
-import { WithoutBelow } from './history.js';
+import { IfKnown, WithoutBelow } from './history.js';
 
 /** @param {import('../ui.js').ViewProps} props */
 export function Rollback({ at: { ns, key, to } }) {
+    const place = address('rollback', { ns, key, to });
     const shared = useApi('SharedCommits', 'shared-commits/-', { query: { namespaceName: ns, key, since: to } });
     /** @param {Api['SharedCommits']['commits'][number]} commit */
     function warning({ revision, namespaces, unreadable }) {
@@ -17,16 +19,16 @@ export function Rollback({ at: { ns, key, to } }) {
         return note(
             'warn',
             `This undoes only a part of revision ${revision}, which also changed ${others.join(', ')}. `,
-            unreadable > 0 ? 'An administrator can undo it whole.' : link(`Undo revision ${revision} whole`, 'undo', { ns, revision }),
+            unreadable > 0 ? 'An administrator can undo it whole.' : h(UndoWhole, { ns, revision, from: place }),
         );
     }
     return all(
-        h('h1', null, `Roll ${key ?? ns} back to ${to.replace(/^\d+$/, 'revision $&')}`),
+        h('h1', null, `Roll ${key ?? ns} back to ${toTyped(to).replace(/^\d+$/, 'revision $&')}`),
         !key && h(WithoutBelow, { ns }),
         loaded(shared, ({ commits, more }) => [
             commits.map(warning),
             more && note('warn', 'It also undoes older commits, which may have changed other namespaces too.'),
-            h(Preview, { ns, action: 'Roll back', path: 'rollbacks/-', body: { to, keys: key ? [key] : undefined } }),
+            h(Preview, { ns, place, action: 'Roll back', path: 'rollbacks/-', body: { to, keys: key ? [key] : undefined } }),
         ]),
     );
 }
@@ -36,15 +38,32 @@ export function Undo({ at: { ns, revision } }) {
     return all(
         h('h1', null, `Undo revision ${revision}`),
         muted('Its keys and lists get their values and places from before it, even if they were changed since. Schemas stay as they are.'),
-        h(Preview, { ns, action: 'Undo', path: 'reverts/-', query: { revision } }),
+        h(Preview, { ns, place: address('undo', { ns, revision }), action: 'Undo', path: 'reverts/-', query: { revision } }),
     );
 }
 
-/** @param {{ns: string, action: string, path: string, query?: Query, body?: Api['Rollback']}} props */
-function Preview({ ns, action, path, query, body }) {
+/** @param {string} place the address of its view @param {string} ns */
+const useReason = (place, ns) => useWork(place, `the reason for a rollback of ${ns}`, '');
+
+/** A link that takes the reason along. @param {{ns: string, revision: number, from: string}} props */
+function UndoWhole({ ns, revision, from }) {
+    const href = address('undo', { ns, revision });
+    const [reason, setReason] = useReason(from, ns);
+    const [other, setOther] = useReason(href, ns);
+    function onClick() {
+        if (reason && !other) {
+            setOther(reason);
+            setReason();
+        }
+    }
+    return h('a', { href, onClick }, `Undo revision ${revision} whole`);
+}
+
+/** @param {{ns: string, place: string, action: string, path: string, query?: Query, body?: Api['Rollback']}} props */
+function Preview({ ns, place, action, path, query, body }) {
     const request = { method: 'POST', query: { ...query, namespaceName: ns }, body };
     const tried = useApi('Tried', path, { ...request, query: { ...request.query, dryRun: true } });
-    const [reason, setReason] = useWork(useRef(location.hash).current, `the reason for a rollback of ${ns}`, '');
+    const [reason, setReason] = useReason(place, ns);
     const [progress, report] = useState('');
     // The preview follows changes, but one that comes while the user types must not be undone unseen.
     const seen = useRef(tried.data);
@@ -53,8 +72,10 @@ function Preview({ ns, action, path, query, body }) {
     if (!seen.current || seen.current.revision < conflictRevision.current) {
         seen.current = tried.data;
     }
+    const changed = tried.data?.differences.filter((each) => !isEmpty(each)).map(({ namespace }) => namespace) ?? [];
+    const isNeedless = tried.data?.accepted && changed.length === 0;
+    const needless = h(IfKnown, { ns }, note('info', 'There is nothing to do: the values are like this already.'));
     async function onSubmit() {
-        const changed = tried.data?.differences.filter((each) => !isEmpty(each)).map(({ namespace }) => namespace) ?? [];
         const [namespace = ns, ...others] = changed;
         const write = { ...request, path, query: { ...request.query, withRollouts: true }, ifMatch: seen.current?.position };
         const { revision } = await save({ ...write, namespace, reason }, report).catch((error) => {
@@ -68,7 +89,9 @@ function Preview({ ns, action, path, query, body }) {
         go('arrival', { ns: namespace, revision, also: others.join('\n') || null });
     }
     return all(
-        progress ? note('warn', progress) : loaded(tried, (data) => [differences(data.differences, tried.reveal), verdict(data)]),
-        h(Form, { onSubmit }, reasonField(reason, setReason), submit(action, !tried.data?.accepted)),
+        progress
+            ? note('warn', progress)
+            : loaded(tried, (data) => (isNeedless ? needless : [differences(data.differences, tried.reveal), verdict(data)])),
+        h(Form, { onSubmit }, reasonField(reason, setReason), submit(action, !tried.data?.accepted || isNeedless)),
     );
 }

@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { toMoment, toTyped } from '../app/moments.js';
+
+process.env.TZ = 'Europe/Berlin';
+
+test('reads dates and times by the local clock', () => {
+    assert.equal(toMoment('2027-01-04'), '2027-01-03T23:00:00.000Z');
+    assert.equal(toMoment('2027-07-04 9:30'), '2027-07-04T07:30:00.000Z');
+    assert.equal(toMoment('2027-01-04T09:30:15'), '2027-01-04T08:30:15.000Z');
+    const shown = new Date('2027-01-14T08:30Z').toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' });
+    assert.ok([shown, '2027-01-14T08:30:00.000Z'].includes(toMoment(shown)));
+    assert.equal(toTyped('2027-07-04T07:30:00.000Z'), '2027-07-04 09:30');
+});
+
+test('leaves revisions, labels and times with a zone alone', () => {
+    for (const moment of ['12', '2027', 'release-1', 'good', '2027-01-04T09:30:00Z']) {
+        assert.equal(toMoment(moment), moment);
+    }
+});
+
+test('refuses a date that does not exist', () => {
+    for (const typed of ['2027-02-30', '2027-13-01', '2027-01-04 25:00']) {
+        assert.throws(() => toMoment(typed), /no such date/);
+    }
+});
