@@ -1,6 +1,7 @@
 // The history, the ways back, and the home page.
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
+import { setTimeout as pause } from 'node:timers/promises';
 import { Cluster } from './cluster.js';
 import { Person, startBrowser } from './person.js';
 
@@ -73,6 +74,10 @@ describe('the past', { timeout: 600_000 }, () => {
     test('compares from a local time, and from a label that looks like a date', async () => {
         await store('acme/dated', { a: 'old' });
         await cluster.api('PUT labels/acme/dated?label=2020-02-02');
+        const between = 1000 * Math.ceil(Date.now() / 1000); // the field takes whole seconds
+        while (Date.now() <= between) {
+            await pause(20);
+        }
         await store('acme/dated', { a: 'new' });
         const compare = async (from) => {
             await alice.open('history?ns=acme/dated');
@@ -82,7 +87,11 @@ describe('the past', { timeout: 600_000 }, () => {
         await compare('2020-02-02');
         await alice.sees('aoldnew');
         await compare(' 2020-01-04 ');
-        await alice.sees('At 2020-01-04 00:00', 'anonenew');
+        await alice.click('Compare from revision 1');
+        await alice.sees('anonenew');
+        const local = new Date(between).toLocaleString('sv');
+        await compare(local);
+        await alice.sees(`At ${local.replace(/:00$/, '')}`, 'aoldnew');
         await alice.inspect('past-difference');
         await compare('2020-02-30');
         await alice.sees('There is no such date');

@@ -1,6 +1,6 @@
 // The past of a namespace or key.
 import { h } from '../preact.js';
-import { send, useApi, useMissingGrant, useReading } from '../api.js';
+import { Problem, send, useApi, useMissingGrant, useReading } from '../api.js';
 import { Changes, isEmpty } from '../changes.js';
 import { toMoment, toTyped } from '../moments.js';
 import { exists } from '../naming.js';
@@ -55,7 +55,7 @@ export function History({ at }) {
                 isDrop ? badge('bad', 'schedule dropped') : scheduleBadges(schedules),
             ),
             made.reason && h('p', null, withoutMark(made.reason)),
-            schedules.map((schedule) => scheduleDetails(schedule, merged.reveal)),
+            schedules.map((schedule) => row(h('div', null, scheduleDetails(schedule, merged.reveal)))),
             isDrop && schedules.length === 0 && dropped(droppedKeys),
             commit?.brokenRules?.map((rule) => h('p', null, 'It broke the rule ', keyName(rule), '.')),
             commit && !isDrop && [h(Changes, { difference: commit, reveal: page.reveal }), actions(commit)],
@@ -124,14 +124,25 @@ export function Difference({ at }) {
         pathTitle(at.ns, 'Two moments of '),
         moments(at),
         h(WithoutBelow, { ns: at.ns }),
-        loaded(found, (data) => {
-            const titles = [`At ${toTyped(at.from)}`, at.to ? `At ${toTyped(at.to)}` : 'Now'];
-            const changes = h(Changes, { difference: data, reveal: found.reveal, titles });
-            return isEmpty(data)
-                ? h(IfKnown, { ns: at.ns }, changes)
-                : [changes, !missing && row(link(`Roll back to ${toTyped(at.from)}`, 'rollback', { ns: at.ns, to: at.from }))];
-        }),
+        Problem.is(found.error, 'history-gone')
+            ? h(TooEarly, { at })
+            : loaded(found, (data) => {
+                  const titles = [`At ${toTyped(at.from)}`, at.to ? `At ${toTyped(at.to)}` : 'Now'];
+                  const changes = h(Changes, { difference: data, reveal: found.reveal, titles });
+                  return isEmpty(data)
+                      ? h(IfKnown, { ns: at.ns }, changes)
+                      : [changes, !missing && row(link(`Roll back to ${toTyped(at.from)}`, 'rollback', { ns: at.ns, to: at.from }))];
+              }),
     );
+}
+
+/** Only the last page of a history says where it begins. @param {import('../ui.js').ViewProps} props */
+function TooEarly({ at: { ns, to } }) {
+    return loaded(useApi('History', 'history/-', { query: { namespaceName: ns, upTo: 1 } }), ({ begins }) => {
+        const from = Math.max(1, (begins?.revision ?? 1) - 1);
+        const oldest = link(`Compare from revision ${from}`, 'difference', { ns, from, to });
+        return note('warn', 'The history does not go back that far. ', oldest, ', the oldest that it has.');
+    });
 }
 
 /** @param {Record<string, string>} at */

@@ -1,5 +1,5 @@
 // When scheduled changes were made and how they ended, between the commits of a page of the history.
-import { h } from '../preact.js';
+import { h, useRef } from '../preact.js';
 import { useApi } from '../api.js';
 import { withoutMark } from '../save.js';
 import { all, badge, muted, note, some, time } from '../ui.js';
@@ -23,11 +23,15 @@ const TONES = /** @type {const} */ ({ scheduled: 'info', applied: 'good', cancel
  */
 export function useWithSchedules(page, { ns, key, upTo }) {
     const query = { of: ns, key, upTo, since: page?.next, last: COMMITS_MAX, pageBytes: 200_000 };
-    const { data, error, reveal } = useApi('ScheduleHistory', page ? 'schedule-history' : '', { query });
+    const { data: fresh, error, reveal } = useApi('ScheduleHistory', page ? 'schedule-history' : '', { query });
+    // Each new commit moves the end of the page, and the rows must not vanish until the next answer.
+    const last = useRef(fresh);
+    const data = (last.current = error ? undefined : (fresh ?? last.current));
+    const next = Math.max(data?.next ?? 0, page?.next ?? 0);
     const commits = new Map(page?.commits.map((commit) => [commit.revision, commit]));
     const others = new Map(data?.commits.map((commit) => [commit.revision, commit]));
     const entries = [...new Set([...commits.keys(), ...others.keys()])]
-        .filter((revision) => revision > (data?.next ?? 0))
+        .filter((revision) => revision > next)
         .sort((a, b) => b - a)
         .map((revision) => {
             const [commit, other] = [commits.get(revision), others.get(revision)];
@@ -38,7 +42,7 @@ export function useWithSchedules(page, { ns, key, upTo }) {
     return {
         entries,
         reveal,
-        next: data?.next ?? page?.next,
+        next: next || undefined,
         isRead: Boolean(data ?? error),
         failure: error && note('warn', `The making and cancelling of schedules is left out here: ${error.message}`),
     };
