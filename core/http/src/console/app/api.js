@@ -1,10 +1,17 @@
-// Requests to the HTTP API, and the one wait by which all views follow changes.
+// Requests to the HTTP API, and the hooks by which views read from it.
 import { Shared, useEffect, useRef, useState } from './preact.js';
-import { currentToken, session, setToken } from './session.js';
+import { setConnection, setMissed } from './contact.js';
+import { Problem } from './problem.js';
+import { currentToken, ofUser, session, setToken } from './session.js';
+
+export { Problem };
 
 const ANSWER_MAX_MILLIS = 40_000;
 
 const PAGE_BYTES = 1_000_000;
+
+/** More than one action of a user commits. */
+const OWN_REVISIONS_MAX = 10;
 
 /** @param {Api['Rollout']} rollout */
 export const isOpen = ({ phase }) => phase === 'running' || phase === 'paused';
@@ -17,49 +24,19 @@ const ORDERS = {
     rollouts: (a, b) => Number(isOpen(b)) - Number(isOpen(a)) || b.revision - a.revision,
 };
 
-/** @typedef {{method?: string, query?: Query, body?: unknown, ifMatch?: string}} Options */
+/** @typedef {{method?: string, query?: Query, body?: unknown, ifMatch?: string, answerMaxMillis?: number}} Options */
 
 /** Counts the changes that views have to read again for. */
 export const changes = new Shared(0);
 
-/** The node's `Confab-Connection`, or `lost`. */
-export const connection = new Shared('ready');
-
 /** Those of the last write, such as that it is not backed up. */
-export const warnings = new Shared(/** @type {string[]} */ ([]));
+export const warnings = ofUser(/** @type {string[]} */ ([]));
 
-/** The position of the user's last write, since a load balancer may choose a node that is behind. @type {string | undefined} */
-let written;
+/** Those of the user's last writes. */
+export const ownRevisions = ofUser(/** @type {number[]} */ ([]));
 
-/** Whether a view shows an old answer because its last request was lost. */
-let hasMissed = false;
-
-/** A refusal by the API; of the type `lost` if no answer of it has arrived. */
-export class Problem extends Error {
-    /** @param {string} type @param {string} detail @param {number} [changedAt] in a conflict with a namespace, the revision of its change */
-    constructor(type, detail, changedAt) {
-        super(detail);
-        this.changedAt = changedAt;
-        this.type = type;
-    }
-
-    /** @param {Api['Problem']} json */
-    static of(json) {
-        const isGrant = json.right && !json.principal?.startsWith('token:');
-        return new Problem(
-            json.type.replace(/.*:/, ''),
-            isGrant
-                ? `${json.principal} needs ${json.right} on ${json.namespace === '*' ? 'everything' : json.namespace}; ask an administrator.`
-                : json.detail,
-            json.key ? undefined : json.actual,
-        );
-    }
-
-    /** @param {unknown} error @param {string[]} types */
-    static is(error, ...types) {
-        return error instanceof Problem && types.includes(error.type);
-    }
-}
+/** The position of the user's last write, since a load balancer may choose a node that is behind. */
+const written = ofUser(/** @type {string | undefined} */ (undefined));
 
 /** @param {Query} query */
 export function queryText(query) {
@@ -81,6 +58,9 @@ export async function send(_answer, path, options = {}) {
     if (answer.outcome) {
         warnings.set(answer.warnings ?? []);
     }
+    if (answer.outcome === 'committed') {
+        ownRevisions.set([...ownRevisions.value, answer.revision].slice(-OWN_REVISIONS_MAX));
+    }
     return answer;
 }
 
@@ -96,40 +76,45 @@ async function readPages(list, query) {
 }
 
 /** @param {string} path @param {Options} options */
-async function request(path, { query, body, method = body ? 'POST' : 'GET', ifMatch }) {
-    const asked = session.value;
+async function request(path, { query, body, method = body ? 'POST' : 'GET', ifMatch, answerMaxMillis = ANSWER_MAX_MILLIS }) {
+    const login = session.value.token;
     const headers = {
-        Authorization: `Bearer ${await currentToken()}`,
+        Authorization: `Bearer ${await during(login, currentToken())}`,
         'Content-Type': 'application/json',
         ...(ifMatch && { 'If-Match': `"${ifMatch}"` }),
     };
-    const url = `../v1/${path}?${queryText({ masked: true, atLeast: written, ...query })}`;
-    const response = await fetch(url, {
+    const url = `../v1/${path}?${queryText({ masked: true, atLeast: written.value, ...query })}`;
+    const answered = fetch(url, {
         method,
         headers,
         body: JSON.stringify(body),
         credentials: 'omit',
-        signal: AbortSignal.timeout(ANSWER_MAX_MILLIS),
+        signal: AbortSignal.timeout(answerMaxMillis),
     }).catch(() => undefined);
-    const json = await response
-        ?.text()
-        .then(parse)
-        .catch(() => undefined);
+    const json = await during(
+        login,
+        answered.then((arrived) => arrived?.text().then(parse)).catch(() => undefined),
+    );
+    const response = await answered;
     if (!response || !json || (!response.ok && !json.detail)) {
-        throw new Problem(
-            'lost',
-            `The node does not answer${response ? ` (status ${response.status})` : ''}. Check your network, and that it runs.`,
-        );
+        setConnection('lost');
+        throw Problem.lost(response?.status);
     } else if (response.ok) {
-        connection.set(response.headers.get('Confab-Connection') ?? 'ready');
+        setConnection(response.headers.get('Confab-Connection') ?? 'ready');
         return json;
     }
-    written = undefined; // it may be from before a restore
-    if (response.status === 401 && asked === session.value) {
+    written.set(undefined); // it may be from before a restore
+    if (response.status === 401) {
         setToken('', `The node refused your token: ${json.detail}. Log in again, or tell the node’s administrator.`);
     }
     throw Problem.of(json);
 }
+
+/**
+ * Never completes if that login has ended meanwhile. So no answer reaches the next user, and no action goes on with their token.
+ * @template T @param {string} login its token @param {Promise<T>} step @returns {Promise<T>}
+ */
+const during = (login, step) => step.then((result) => (login === session.value.token ? result : new Promise(() => {})));
 
 /** Adds `keysInOrder` to an answer with values, since an object puts names that are numbers first. @param {string} text */
 function parse(text) {
@@ -143,37 +128,8 @@ function parse(text) {
 
 /** Lets all views read again. @param {string} [position] of a write that they must show */
 export function refresh(position) {
-    written = position ?? written;
+    written.set(position ?? written.value);
     changes.set(changes.value + 1);
-}
-
-/** @param {number} millis */
-export const pause = (millis) => new Promise((resolve) => setTimeout(resolve, millis));
-
-/**
- * Waits for changes until the signal ends it. A hidden tab does not, since all tabs share six connections.
- * @param {string | undefined} after a position from before the views have read
- * @param {AbortSignal} signal
- */
-export async function follow(after, signal) {
-    while (!signal.aborted) {
-        try {
-            if (!document.hidden) {
-                const activity = await send('Activity', 'activity', {
-                    query: { after, wait: hasMissed || connection.value !== 'ready' ? '0s' : '20s' },
-                });
-                after = activity.position;
-                if (activity.changed || hasMissed) {
-                    hasMissed = false;
-                    refresh();
-                }
-            }
-        } catch {
-            connection.set('lost');
-            after = undefined;
-        }
-        await pause(1000);
-    }
 }
 
 /**
@@ -213,6 +169,7 @@ export function useReading(id, ask, options = {}) {
     const [state, setState] = useState(/** @type {{id: string, data?: T, error?: Error}} */ ({ id: '' }));
     const latest = useRef({});
     useEffect(() => {
+        /** @type {{wanted: number, answeredAt?: string}} */
         const run = (latest.current = { wanted: 0 });
         const read = async () => {
             if (!ask || run.wanted++ > 0) {
@@ -225,10 +182,8 @@ export function useReading(id, ask, options = {}) {
             if (latest.current === run) {
                 const isStale = run.wanted > 1;
                 const isLost = 'error' in result && Problem.is(result.error, 'lost', 'unavailable');
-                if (isLost) {
-                    connection.set('lost');
-                }
-                hasMissed ||= isLost;
+                run.answeredAt = isLost ? run.answeredAt : 'data' in result ? new Date().toISOString() : undefined;
+                setMissed(run, isLost);
                 setState((old) => (isLost && old.id === id && old.data ? old : { id, ...result }));
                 run.wanted = 0;
                 if (isStale) {
@@ -243,6 +198,7 @@ export function useReading(id, ask, options = {}) {
         read();
         return () => {
             latest.current = {};
+            setMissed(run, false);
             clearInterval(timer);
             changes.removeEventListener('change', read);
         };

@@ -1,9 +1,11 @@
 // The frame of the console: login, navigation, and the view that the address names.
 import { Shared, h, render, useEffect, useLayoutEffect } from './preact.js';
-import { connection, follow, useApi, warnings } from './api.js';
+import { useApi } from './api.js';
 import { draft, unitsOf } from './draft.js';
+import { follow } from './follow.js';
+import { TrimmedAddress } from './naming.js';
 import { provider } from './provider.js';
-import { completeLogin, logInAtProvider, session, setToken } from './session.js';
+import { completeLogin, handTabTo, logInAtProvider, owner, session, setToken } from './session.js';
 import { ErrorBoundary, Form, address, all, button, field, go, link, loaded, muted, note, submit } from './ui.js';
 import { Access } from './views/access.js';
 import { Arrival } from './views/arrival.js';
@@ -13,6 +15,7 @@ import { Compare } from './views/compare.js';
 import { FlagSwitched } from './views/flag-switched.js';
 import { Flags } from './views/flags.js';
 import { Difference, History } from './views/history.js';
+import { ContactNotice, SaveNotice, WriteWarnings, useOutdated } from './views/notices.js';
 import { Proposal } from './views/proposal.js';
 import { ClosedProposals } from './views/proposals.js';
 import { Review } from './views/review.js';
@@ -21,7 +24,7 @@ import { Pending, Rollout, Rollouts } from './views/rollouts.js';
 import { Search } from './views/search.js';
 import { TextEditor } from './views/text.js';
 import { Tree } from './views/tree.js';
-import { handTabTo, hasUnsaved, owner, work } from './work.js';
+import { hasUnsaved, work } from './work.js';
 
 /** Each with the parameters that its address must have. @type {Record<string, [import('preact').FunctionComponent<import('./ui.js').ViewProps>, ...string[]]>} */
 const VIEWS = {
@@ -46,6 +49,9 @@ const VIEWS = {
     access: [Access],
 };
 
+/** Green says that all is well now, which a page that is out of date cannot know. */
+const WITHOUT_GREEN = { '--good': 'var(--muted)' };
+
 const root = document.getElementById('app') ?? document.body;
 render(h('p', { class: 'loading', role: 'status' }, 'Logging in…'), root);
 await completeLogin();
@@ -56,8 +62,20 @@ render(
     root,
 );
 
+/** The parameters of the address name what the earlier user worked on. @param {string} user empty for nobody */
+function changeUser(user) {
+    if (owner.value && location.hash.includes('?')) {
+        history.replaceState(null, '', location.pathname);
+        hash.set('');
+    }
+    handTabTo(user);
+}
+
 function Login() {
     const { notice } = session.use();
+    useLayoutEffect(() => {
+        document.title = 'Confab';
+    }, []);
     return h(
         'main',
         { class: 'login' },
@@ -79,55 +97,64 @@ function Login() {
 function Console() {
     const [, name, query] = hash.use().match(/^#\/(\w+)\??(.*)/) ?? ['', 'browse', ''];
     const at = Object.fromEntries(new URLSearchParams(query));
-
     const caller = useApi('Caller', 'caller');
+    // Nothing of the tab's state is shown until the node has said that it is this user's.
+    const isOwner = owner.use() === caller.data?.principals[0];
+    const isOutdated = Boolean(useOutdated());
 
     useEffect(() => {
         const stop = new AbortController();
-        follow(undefined, stop.signal);
+        follow(stop.signal);
         return () => stop.abort();
     }, []);
     useLayoutEffect(() => {
-        document.title = `${at.ns ?? name} · Confab`;
+        document.title = isOwner ? `${at.ns ?? name} · Confab` : 'Confab';
+    }, [hash.value, isOwner]);
+    useLayoutEffect(() => {
         document.querySelector('main')?.focus({ preventScroll: true });
         scrollTo(0, 0);
     }, [hash.value]);
     return all(
-        h(ErrorBoundary, null, h(Header, { view: name, caller: caller.data })),
-        h(ConnectionNotice, null),
-        h(ErrorBoundary, null, h(WriteWarnings, null)),
+        h(ErrorBoundary, null, h(Header, { view: name, caller: caller.data, isOwner })),
+        h(ContactNotice, null),
+        isOwner && h(ErrorBoundary, null, h(SaveNotice, null), h(WriteWarnings, null)),
         h(
             'div',
-            { class: 'page' },
-            h('nav', { 'aria-label': 'Namespaces', class: 'tree' }, h(ErrorBoundary, null, h(Tree, { current: at.ns ?? '' }))),
+            { class: 'page', style: isOutdated ? WITHOUT_GREEN : {} },
+            h('nav', { 'aria-label': 'Namespaces', class: 'tree' }, isOwner && h(ErrorBoundary, null, h(Tree, { current: at.ns ?? '' }))),
             h(
                 'main',
                 { tabIndex: -1 },
-                loaded(caller, (data) => h(ErrorBoundary, { key: hash.value }, h(Page, { name, at, caller: data }))),
+                loaded(caller, ({ principals: [user] }) =>
+                    isOwner ? h(ErrorBoundary, { key: hash.value }, h(Page, { name, at })) : h(Handover, { user }),
+                ),
             ),
         ),
     );
 }
 
-/** @param {{name: string, at: Record<string, string>, caller: Api['Caller']}} props */
-function Page({ name, at, caller }) {
-    const [user] = caller.principals;
-    work.use();
-    if (owner() !== user && hasUnsaved()) {
-        return note(
+/** Gives the tab to a new user. It asks first if that would discard somebody's work. @param {{user: string}} props */
+function Handover({ user }) {
+    const mustAsk = hasUnsaved();
+    useLayoutEffect(() => (mustAsk ? undefined : changeUser(user)), [user, mustAsk]);
+    return (
+        mustAsk &&
+        note(
             'warn',
-            `This tab has unsaved work of ${owner()}. `,
-            button('Discard it', () => handTabTo(user)),
+            `This tab has unsaved work of ${owner.value}. `,
+            button('Discard it', () => changeUser(user)),
             ' ',
             button('Log in again', () => setToken('')),
-        );
-    } else if (owner() !== user) {
-        handTabTo(user);
-    }
+        )
+    );
+}
+
+/** @param {{name: string, at: Record<string, string>}} props */
+function Page({ name, at }) {
     const [View, ...needed] = Object.hasOwn(VIEWS, name) ? VIEWS[name] : [];
     const missing = needed.find((parameter) => !at[parameter]);
     return View && !missing
-        ? h(View, { at })
+        ? h(TrimmedAddress, { view: name, at }, h(View, { at }))
         : note(
               'bad',
               missing ? `This address lacks its parameter ${missing}. ` : 'There is no such page. ',
@@ -135,8 +162,8 @@ function Page({ name, at, caller }) {
           );
 }
 
-/** @param {{view: string, caller?: Api['Caller']}} props */
-function Header({ view, caller }) {
+/** @param {{view: string, caller?: Api['Caller'], isOwner: boolean}} props */
+function Header({ view, caller, isOwner }) {
     const cluster = useApi('Head', 'head').data?.cluster;
 
     const unsaved = unitsOf(draft.use()).length + Object.keys(work.use()).filter((place) => place !== address('draft')).length;
@@ -146,14 +173,13 @@ function Header({ view, caller }) {
             'a',
             { href: address(name), 'aria-current': name === view && 'page' },
             title,
-            name === 'draft' && unsaved > 0 && h('b', null, unsaved),
+            name === 'draft' && isOwner && unsaved > 0 && h('b', null, unsaved),
         );
     });
     const logOut = () => {
         if (!hasUnsaved() || confirm('Discard all that you have not saved, and log out?')) {
-            warnings.set([]);
-            handTabTo('');
             setToken('');
+            changeUser('');
         }
     };
     return h(
@@ -176,22 +202,4 @@ function Header({ view, caller }) {
         h('span', { class: 'muted user', title: caller?.principals[0] }, caller?.name ?? caller?.principals[0]),
         button('Log out', logOut),
     );
-}
-
-function WriteWarnings() {
-    const texts = warnings.use();
-    const dismiss = button('Dismiss', () => warnings.set([]), { class: 'small' });
-    return texts.length > 0 && note('warn', `About your last change: ${texts.join('; ')} `, dismiss);
-}
-
-function ConnectionNotice() {
-    const state = connection.use();
-    return state === 'ready'
-        ? null
-        : note(
-              'warn',
-              state === 'lost'
-                  ? 'This page does not follow changes at the moment. Trying again…'
-                  : 'The node has no contact with a leader, so what you see may be old.',
-          );
 }

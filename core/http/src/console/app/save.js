@@ -1,55 +1,55 @@
-// Makes a write, and finds out what became of it if its answer is lost.
-import { Problem, pause, refresh, send } from './api.js';
-import { storageKey } from './session.js';
-
-/** Where the last write of unknown outcome is stored. */
-const UNKNOWN = storageKey('work:unknown');
-
-const ATTEMPTS_MAX = 30;
-
-/** A node waits 5 s for the cluster, so a write that is not found at once may still come. */
-const ATTEMPTS_MIN = 3;
+// Makes a write. If its answer is lost, it waits for what `attempt.js` finds out.
+import { refresh, send } from './api.js';
+import { attempt, describe, isAttended, isUndecided, look, originOfSave, settle } from './attempt.js';
+import { Problem } from './problem.js';
 
 /** Returns a reason as its author typed it. @param {string} reason */
 export const withoutMark = (reason) => reason.replace(/\[console \w+] ?/, '');
 
-/** @typedef {{revision?: number, rollout?: string}} Saved */
+/** @typedef {import('./attempt.js').Saved} Saved */
+/** @typedef {import('./attempt.js').Attempt} Attempt */
 
 /**
- * The reason gets a random mark, by which the write can be found. Before the same write is repeated, that mark is looked for again.
+ * The reason gets a random mark, by which the write can be found. An earlier write of unknown outcome is looked for first.
+ * If the outcome is unknown and the user leaves the view, this fails, and the frame tells them the rest.
  * @param {{path: string, namespace: string, reason: string} & import('./api.js').Options} write
  * @param {(text: string) => void} report
  * @returns {Promise<Saved>}
  */
 export async function save({ path, namespace, reason, ...options }, report) {
     const what = JSON.stringify([path, namespace, options.query, options.body], withoutPreview);
-    const unknown = JSON.parse(sessionStorage.getItem(UNKNOWN) ?? '{}');
-    const late = unknown.what === what && (await find(namespace, unknown.mark));
-    sessionStorage.removeItem(UNKNOWN);
-    if (late) {
-        return late;
+    const page = location.hash;
+    const origin = originOfSave();
+    const late = await lateSave();
+    if (late?.saved && late.what === what) {
+        return late.saved;
+    } else if (late && late.origin.units.length > 0 && origin.units.length > 0) {
+        throw new Error('Your earlier save went through after all. Check what is left of your draft, and save again.');
     }
-    const mark = `[console ${crypto.getRandomValues(new Uint32Array(1))[0].toString(36)}]`;
-    const request = { ...options, query: { ...options.query, because: `${mark} ${reason}` } };
+    const { revision: after } = await send('Head', 'head');
+    if (attempt.value?.state === 'sending') {
+        throw new Error('Your earlier save has no answer yet. Try again in a moment.');
+    }
+    // A repetition has the same mark, since either may be the one that commits.
+    const repeated = isUndecided(attempt.value) && attempt.value.what === what ? attempt.value : null;
+    const mark = repeated?.mark ?? `[console ${crypto.getRandomValues(new Uint32Array(1))[0].toString(36)}]`;
+    /** @type {Attempt} */
+    const made = { state: 'sending', what, mark, namespace, after: repeated?.after ?? after, origin, misses: 0 };
+    isAttended.set(location.hash === page);
+    attempt.set(made);
     try {
-        const answer = await send(path === 'rollouts' ? 'RolloutStarted' : 'Written', path, request);
-        refresh(answer.position);
-        if ('outcome' in answer && answer.outcome === 'unchanged') {
-            throw new Error('Nothing was written: the values are like this already.');
-        }
-        return 'id' in answer ? { rollout: answer.id } : { revision: answer.revision };
+        const saved = await write(path, { ...options, query: { ...options.query, because: `${mark} ${reason}` } });
+        isAttended.value ? attempt.set(null) : settle(made, saved);
+        return saved;
     } catch (error) {
         refresh();
-        if (!Problem.is(error, 'lost', 'outcome-unknown', 'internal')) {
-            throw error;
+        if (Problem.is(error, 'lost', 'outcome-unknown', 'internal')) {
+            attempt.set({ ...made, state: 'unknown' });
+            return outcome(report);
         }
-        report('It is unknown whether this was saved. Finding out…');
-        sessionStorage.setItem(UNKNOWN, JSON.stringify({ what, mark }));
-        const found = await findOut(namespace, mark);
-        sessionStorage.removeItem(UNKNOWN);
-        return found;
-    } finally {
-        report('');
+        const why = /** @type {Error} */ (error).message;
+        attempt.set(repeated ? { ...repeated, misses: 0 } : isAttended.value ? null : { ...made, state: 'failed', why });
+        throw error;
     }
 }
 
@@ -57,27 +57,43 @@ export async function save({ path, namespace, reason, ...options }, report) {
 const withoutPreview = (name, member) =>
     name === 'conditions' && Array.isArray(member) ? member.filter((condition) => !condition.withRollouts) : member;
 
-/** @param {string} namespace @param {string} mark */
-async function findOut(namespace, mark) {
-    for (let attempt = 1; attempt <= ATTEMPTS_MAX; attempt++) {
-        await pause(2000);
-        const found = await find(namespace, mark).catch(() => undefined);
-        if (found === null && attempt >= ATTEMPTS_MIN) {
-            throw new Error('It has not been saved so far. Nothing is lost here, so you can try again.');
-        } else if (found) {
-            return found;
-        }
+/** Returns the earlier attempt if it went through, and the user may not have seen that. Throws if no node can tell. */
+async function lateSave() {
+    const earlier = attempt.value;
+    const wasUndecided = isUndecided(earlier);
+    const problem = wasUndecided && (await look(earlier));
+    if (problem) {
+        throw problem;
     }
-    throw new Error('It is still unknown whether this was saved. When a node answers, try again: it is looked for first.');
+    return attempt.value?.state === 'saved' && (wasUndecided || isAttended.value) ? attempt.value : null;
 }
 
-/** @param {string} namespaceName @param {string} mark @returns {Promise<Saved | null>} */
-async function find(namespaceName, mark) {
-    refresh((await send('Head', 'head', { query: { sync: true, history: true } })).position);
-    /** @param {{reason: string}} made */
-    const isOwn = (made) => made.reason.includes(mark);
-    const rollout = (await send('Rollouts', 'rollouts')).rollouts.find(isOwn);
-    const pending = (await send('PendingList', 'pending')).pending.find(isOwn);
-    const made = rollout ?? pending ?? (await send('History', 'history/-', { query: { namespaceName, last: 100 } })).commits.find(isOwn);
-    return made ? { revision: made.revision, rollout: rollout?.id } : null;
+/** @param {string} path @param {import('./api.js').Options} request @returns {Promise<Saved>} */
+async function write(path, request) {
+    const answer = await send(path === 'rollouts' ? 'RolloutStarted' : 'Written', path, request);
+    refresh(answer.position);
+    if ('outcome' in answer && answer.outcome === 'unchanged') {
+        throw new Error('Nothing was written: the values are like this already.');
+    }
+    return 'id' in answer ? { rollout: answer.id } : { revision: answer.revision };
+}
+
+/** @param {(text: string) => void} report */
+async function outcome(report) {
+    while (attempt.value?.state === 'unknown' && isAttended.value) {
+        report(describe(attempt.value));
+        await nextChange([attempt, isAttended]);
+    }
+    report('');
+    if (attempt.value?.saved) {
+        return attempt.value.saved;
+    }
+    throw new Error(attempt.value ? describe(attempt.value) : 'It is unknown whether this was saved.');
+}
+
+/** @param {EventTarget[]} values */
+async function nextChange(values) {
+    const listening = new AbortController();
+    await new Promise((resolve) => values.forEach((value) => value.addEventListener('change', resolve, { signal: listening.signal })));
+    listening.abort();
 }

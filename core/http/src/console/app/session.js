@@ -10,6 +10,9 @@ export const storageKey = (name) => `confab:${location.pathname}:${name}`;
 /** Changes with each login and logout, but not with a renewal. */
 export const session = new Shared({ token: sessionStorage.getItem(storageKey('token')) ?? '', notice: '' });
 
+/** The user whose draft, input and other state this tab has. It outlasts their login, since they may log in again. Empty after a logout. */
+export const owner = new Shared(sessionStorage.getItem(storageKey('user')));
+
 /** One at a time: a provider that rotates refresh tokens revokes one that is used twice. @type {Promise<void> | undefined} */
 let renewing;
 
@@ -21,6 +24,22 @@ addEventListener('pageshow', () => (isLeavingForLogin = false));
 export function setToken(token, notice = '') {
     store({ token });
     session.set({ token, notice });
+}
+
+/** Returns state that begins anew when the tab gets another owner. @template T @param {T} initial */
+export function ofUser(initial) {
+    const state = new Shared(initial);
+    owner.addEventListener('change', () => state.set(initial));
+    return state;
+}
+
+/** Ends all state of the earlier owner, in memory and in the storage. @param {string} user empty for nobody */
+export function handTabTo(user) {
+    const login = ['token', 'renewal'].map(storageKey);
+    const stored = Object.keys(sessionStorage).filter((key) => key.startsWith(storageKey('')) && !login.includes(key));
+    stored.forEach((key) => sessionStorage.removeItem(key));
+    sessionStorage.setItem(storageKey('user'), user);
+    owner.set(user);
 }
 
 /** Returns the token. It waits for the provider only if that has expired. */
@@ -56,7 +75,7 @@ function store({ token, renewal }) {
 
 export async function logInAtProvider() {
     sessionStorage.setItem(storageKey('return'), location.hash);
-    const hasLoggedOut = sessionStorage.getItem(storageKey('user')) === '';
+    const hasLoggedOut = owner.value === '';
     const url = await loginAddress(hasLoggedOut);
     isLeavingForLogin = true;
     location.assign(url);

@@ -1,7 +1,7 @@
 // What the user has typed, but not added to the draft or saved. It outlasts a change of the view, a reload and a new login.
 import { Shared } from './preact.js';
 import { draft, setDraft } from './draft.js';
-import { isLeavingForLogin, storageKey } from './session.js';
+import { isLeavingForLogin, owner, storageKey } from './session.js';
 
 /** By the address of the view that shows it. @type {Shared<Record<string, {title: string, input: unknown}>>} */
 export const work = new Shared(JSON.parse(sessionStorage.getItem(storageKey('work')) ?? '{}'));
@@ -18,6 +18,11 @@ const askBeforeLeaving = (event) => (!isStored || !isLeavingForLogin) && event.p
 const guardTab = () => (hasUnsaved() ? addEventListener : removeEventListener)('beforeunload', askBeforeLeaving);
 [draft, work].forEach((unsaved) => unsaved.addEventListener('change', guardTab));
 guardTab();
+
+owner.addEventListener('change', () => {
+    setWork({});
+    setDraft([]);
+});
 
 /**
  * Returns the input that is kept for that view, and a function that replaces it, or without an argument discards it.
@@ -46,15 +51,4 @@ function setWork(all) {
     } catch {
         isStored = false;
     }
-}
-
-/** The user whose draft and input this tab has. */
-export const owner = () => sessionStorage.getItem(storageKey('user'));
-
-/** Discards all that is unsaved. @param {string} user the next owner; empty for nobody */
-export function handTabTo(user) {
-    sessionStorage.removeItem(storageKey('work:unknown'));
-    sessionStorage.setItem(storageKey('user'), user);
-    setWork({});
-    setDraft([]);
 }

@@ -38,6 +38,9 @@ export class Cluster {
     /** What happens to the next write: it is `dropped`, or its node is `killed` before the answer gets out. */
     fault = '';
 
+    /** Options of the nodes that replace the usual ones. */
+    nodeOptions = {};
+
     /** Takes further options of the HTTP API. */
     constructor(apiOptions = {}) {
         this.apiOptions = apiOptions;
@@ -83,6 +86,7 @@ export class Cluster {
             tls: { certificate: 'node.pem', key: 'node.key', authority: 'ca.pem', voters: 'localhost' },
             tokens,
             'http-api': { listen: `127.0.0.1:${apiPort(i)}`, console: true, login, ...this.apiOptions },
+            ...this.nodeOptions,
         };
         fs.writeFileSync(path.join(this.home, `${i}.json`), JSON.stringify({ confab }));
         fs.writeFileSync(path.join(this.home, 'confab.json'), JSON.stringify({ confab: { seeds: confab.seeds, tls: confab.tls } }));

@@ -1,6 +1,7 @@
 // The problems of the cluster, its nodes by region and zone, and its clients.
 import { h } from '../preact.js';
 import { useApi } from '../api.js';
+import { connection } from '../contact.js';
 import { all, badge, count, loaded, muted, note, some } from '../ui.js';
 
 /** @typedef {Api['Status']['nodes'][number]} Member */
@@ -10,18 +11,32 @@ const DEPARTED_SHOWN = 6;
 const CLIENTS_SHOWN = 24;
 
 export function Cluster() {
-    return all(h('h1', null, 'Cluster'), loaded(useApi('Status', 'status', { everyMillis: 10_000 }), overview));
+    const answer = useApi('Status', 'status', { everyMillis: 10_000 });
+    const serving = useApi('Head', 'head').data?.node ?? 'this node';
+    const silent = connection.use() === 'lost' ? serving : undefined;
+    return all(
+        h('h1', null, 'Cluster'),
+        loaded(answer, (status) => overview(status, silent)),
+    );
 }
 
-/** @param {Api['Status']} status */
-function overview(status) {
+/** @param {Api['Status']} status @param {string} [silent] the node that reported it, if that has stopped answering */
+function overview(status, silent) {
+    /** @param {Member[]} members */
+    const tiles = (members) =>
+        h(
+            'ul',
+            { class: 'tiles' },
+            members.map((member) => tile(member, silent)),
+        );
     const nodes = status.nodes.filter((node) => !hasDeparted(node, status));
     const departed = status.nodes.filter((node) => hasDeparted(node, status)).sort((a, b) => silence(a) - silence(b));
     const rejecting = status.clients?.filter(isRejecting).length ?? 0;
     return [
         rejecting > 0 && note('bad', `Values are rejected by ${count(rejecting, 'client')}.`),
+        silent && note('warn', `This is the last report of ${silent}. Open the console of another node for a new one.`),
         status.problems.length === 0
-            ? note(rejecting > 0 ? 'info' : 'good', 'No node reports a problem.')
+            ? !silent && note(rejecting > 0 ? 'info' : 'good', 'No node reports a problem.')
             : status.problems.map((text) => note('bad', text)),
         status.notes.map((text) => note('info', text)),
         h(
@@ -49,21 +64,19 @@ const hasDeparted = ({ node, role, state }, { vanished }) =>
 /** @param {Member} node */
 const silence = (node) => node.heardMillisAgo ?? Number.MAX_SAFE_INTEGER;
 
-/** @param {Member[]} nodes */
-const tiles = (nodes) => h('ul', { class: 'tiles' }, nodes.map(tile));
-
 /** @param {Member} node */
 const place = ({ labels }) => [labels.region, labels.zone].filter(Boolean).join(' / ') || 'Without a region or zone';
 
-/** @param {Member} member */
-function tile({ node, role, state, behind, labels, problem, rejectedValueCount, address: where }) {
-    const tone = state === 'left' ? '' : state !== 'alive' ? 'bad' : problem || rejectedValueCount ? 'warn' : 'good';
+/** @param {Member} member @param {string} [silent] the node whose last report this is */
+function tile({ node, role, state, behind, labels, problem, rejectedValueCount, address: where }, silent) {
+    const tone = state === 'left' ? '' : state !== 'alive' || node === silent ? 'bad' : problem || rejectedValueCount ? 'warn' : 'good';
+    const said = node === silent ? 'does not answer' : silent ? `last reported as ${state}` : state;
     return h(
         'li',
         { class: tone },
         h('strong', null, node),
         role !== 'follower' && badge('info', role),
-        h('div', null, [state, behind && `${count(behind, 'revision')} behind`, labels.application].filter(Boolean).join(' · ')),
+        h('div', null, [said, behind && `${count(behind, 'revision')} behind`, labels.application].filter(Boolean).join(' · ')),
         h('div', null, where),
     );
 }

@@ -11,6 +11,7 @@ import dev.confab.internal.concurrent.Failures;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.JsonObject;
+import dev.confab.internal.text.ReleasedText;
 import dev.confab.model.BreakingWriteException;
 import dev.confab.model.ClosedException;
 import dev.confab.model.Finding;
@@ -91,6 +92,9 @@ public final class Problem extends RuntimeException {
     /** The member that a read beyond the history adds. */
     public record Gone(long oldestReadable) {}
 
+    /** The members that a limit of the cluster adds. */
+    public record Exceeded(String limit, long max, long actual) {}
+
     private final Type type;
     private final int status;
     private final transient Map<String, ? extends @Nullable Object> members;
@@ -125,6 +129,13 @@ public final class Problem extends RuntimeException {
             return new Problem(Type.BREAKING_WRITE, detail, new Breaking(breaking.findings()));
         } else if (failure instanceof HistoryGoneException gone) {
             return new Problem(Type.HISTORY_GONE, detail, new Gone(gone.oldestReadable()));
+        } else if (failure instanceof LimitExceededException exceeded
+                && !exceeded.isTemporary()
+                && !ReleasedText.QUOTA.begins(detail)) { // the refusal of a quota names a limit that it is not about
+            return new Problem(
+                    Type.LIMIT_EXCEEDED,
+                    detail,
+                    new Exceeded(exceeded.limit().name(), exceeded.max(), exceeded.actual()));
         }
         return new Problem(typeOf(failure), detail);
     }
