@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Writes block YAML. Texts are always quoted: then no reader, of YAML 1.1 or 1.2, takes {@code no} for false or
+ * Writes block YAML. Texts are never plain: then no reader, of YAML 1.1 or 1.2, takes {@code no} for false or
  * {@code 010} for eight. Confined to one thread.
  */
 public final class YamlWriter {
@@ -23,14 +23,27 @@ public final class YamlWriter {
 
     private final StringBuilder out = new StringBuilder();
 
-    private YamlWriter() {}
+    private final boolean usesBlocks;
 
-    /** Takes maps, lists, texts, booleans and {@link BigDecimal}s. */
+    private YamlWriter(boolean usesBlocks) {
+        this.usesBlocks = usesBlocks;
+    }
+
+    /** Takes maps, lists, texts, booleans and {@link BigDecimal}s. Each text is quoted on one line. */
     public static String write(Map<String, ?> map) {
+        return write(map, false);
+    }
+
+    /** For a person to edit: a text of several lines is a {@code |} block, if that shows all of its characters. */
+    public static String writeWithBlocks(Map<String, ?> map) {
+        return write(map, true);
+    }
+
+    private static String write(Map<String, ?> map, boolean usesBlocks) {
         if (map.isEmpty()) {
             return "{}\n";
         }
-        YamlWriter writer = new YamlWriter();
+        YamlWriter writer = new YamlWriter(usesBlocks);
         writer.appendMap(map, "");
         return writer.out.toString();
     }
@@ -53,6 +66,12 @@ public final class YamlWriter {
                 out.append(indent).append('-');
                 appendBelow(item, indent + "  ");
             }
+        } else if (value instanceof String text && usesBlocks && fitsBlock(text)) {
+            out.append(text.endsWith("\n") ? " |\n" : " |-\n");
+            text.lines()
+                    .forEach(line -> out.append(line.isEmpty() ? "" : indent)
+                            .append(line)
+                            .append('\n'));
         } else if (value instanceof String text) {
             out.append(' ').append(Escapes.json(text)).append('\n');
         } else {
@@ -60,6 +79,16 @@ public final class YamlWriter {
                     .append(value instanceof BigDecimal number ? number.toPlainString() : value)
                     .append('\n');
         }
+    }
+
+    /** The first line sets a block's indentation, and blanks at the end of a line or of the text are easily lost in an editor. */
+    private static boolean fitsBlock(String text) {
+        return text.contains("\n")
+                && !Character.isWhitespace(text.charAt(0))
+                && !text.contains(" \n")
+                && !text.endsWith(" ")
+                && !text.endsWith("\n\n")
+                && text.chars().allMatch(c -> c == '\n' || Escapes.isVisible(c));
     }
 
     private void appendKey(String name, String indent) {

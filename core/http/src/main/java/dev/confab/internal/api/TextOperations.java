@@ -10,6 +10,8 @@ import dev.confab.internal.api.message.BrowseMessages.RenderBody;
 import dev.confab.internal.api.message.BrowseMessages.TextChanges;
 import dev.confab.internal.api.message.BrowseMessages.TextView;
 import dev.confab.internal.api.plan.OrderChange;
+import dev.confab.internal.format.Unflattener;
+import dev.confab.internal.format.YamlWriter;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
@@ -64,7 +66,14 @@ final class TextOperations {
         return new TextView(
                 call.position().toString(),
                 call.state().revision(),
-                values.isEmpty() ? "" : format(body.format()).renderInOrder(values));
+                values.isEmpty() ? "" : text(format(body.format()), values));
+    }
+
+    private static String text(ConfigFormat format, Map<String, String> values) {
+        String quoted = format.renderInOrder(values); // also refuses keys that would not be read back
+        return format == ConfigFormat.YAML && values.values().stream().anyMatch(value -> value.contains("\n"))
+                ? YamlWriter.writeWithBlocks(Unflattener.nest(values))
+                : quoted;
     }
 
     private static Map<String, String> inOrder(Map<String, String> values, List<String> order) {
