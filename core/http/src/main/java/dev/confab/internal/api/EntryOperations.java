@@ -10,6 +10,7 @@ import dev.confab.internal.replica.Layers;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.state.KeyOrder;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.ScheduledKeys;
 import dev.confab.internal.state.State;
@@ -147,10 +148,10 @@ final class EntryOperations {
 
     private static NamePage keys(Call call, List<String> layers) {
         String part = call.query().find("filter").orElse("").toLowerCase(Locale.ROOT);
-        NamePage keys = new NamePage(call, PAGE_KEYS);
+        NamePage keys = new NamePage(call, PAGE_KEYS, KeyOrder.BY_TEXT_AND_INDEX);
         for (String layer : layers) {
             call.state().namespace(layer).values().forEachKey(key -> {
-                if (keys.wants(key) && key.toLowerCase(Locale.ROOT).contains(part)) {
+                if (key.toLowerCase(Locale.ROOT).contains(part)) {
                     keys.add(key);
                 }
             });

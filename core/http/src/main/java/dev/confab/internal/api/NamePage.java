@@ -1,5 +1,6 @@
 package dev.confab.internal.api;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -7,18 +8,25 @@ import java.util.TreeSet;
 /** Keeps the first page of names in their order, without sorting or copying all of them. Not thread-safe. */
 final class NamePage {
 
-    private final TreeSet<String> names = new TreeSet<>();
+    private final TreeSet<String> names;
+    private final Comparator<String> order;
     private final String after;
     private final int size;
 
     /** Begins after the call's parameter {@code after}. */
     NamePage(Call call, int size) {
+        this(call, size, Comparator.naturalOrder());
+    }
+
+    NamePage(Call call, int size, Comparator<String> order) {
+        this.names = new TreeSet<>(order);
+        this.order = order;
         this.after = call.query().find("after").orElse("");
         this.size = size;
     }
 
     boolean wants(String name) {
-        return name.compareTo(after) > 0 && (names.size() <= size || name.compareTo(names.last()) <= 0);
+        return order.compare(name, after) > 0 && (names.size() <= size || order.compare(name, names.last()) <= 0);
     }
 
     void add(String name) {

@@ -2,6 +2,7 @@ package dev.confab.internal.state;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,10 @@ public final class KeyOrder {
 
     /** That of a namespace whose keys are sorted. */
     public static final KeyOrder NONE = new KeyOrder(List.of());
+
+    /** Sorts keys by their text, and the items of a list by their index. */
+    public static final Comparator<String> BY_TEXT_AND_INDEX =
+            Comparator.comparing(KeyOrder::withPaddedIndexes).thenComparing(Comparator.naturalOrder());
 
     private static final Pattern INDEX = Pattern.compile("\\[(\\d{1,9})]");
 
