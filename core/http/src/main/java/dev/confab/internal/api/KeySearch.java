@@ -1,10 +1,15 @@
 package dev.confab.internal.api;
 
+import dev.confab.internal.api.message.BrowseMessages.DescriptionView;
+import dev.confab.internal.api.message.BrowseMessages.SearchAnswer;
 import dev.confab.internal.api.message.ProposalKeys;
 import dev.confab.internal.api.message.ValueMessages.SearchBody;
 import dev.confab.internal.api.message.ValueMessages.SearchMatch;
 import dev.confab.internal.api.message.ValueMessages.SearchPage;
+import dev.confab.internal.schema.Descriptions;
+import dev.confab.internal.schema.Schema;
 import dev.confab.internal.text.Passwords;
+import dev.confab.schema.KeyRule;
 import dev.confab.sealing.PublicSealKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +17,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /** Collects the keys and values that contain a text. It runs on the node, or in a client that decrypts values. Used once. */
 public final class KeySearch {
+
+    /** Of namespaces, and of descriptions. */
+    private static final int OTHER_MATCHES_MAX = 50;
 
     private final SearchBody search;
     private final String lowerCase;
@@ -39,7 +48,7 @@ public final class KeySearch {
         Optional<String> last = Optional.empty();
         for (String name : Reads.names(call, search.search.in(), false)) {
             if (search.chars > call.pageBytes() || search.matches.size() >= search.matchesMax) {
-                return search.result(last);
+                return search.answer(call, last);
             }
             int before = search.matches.size();
             search.mask = (key, value) -> call.shown(name, key, value);
@@ -50,7 +59,32 @@ public final class KeySearch {
             call.reserveEntries(search.matches.size() - before);
             last = Optional.of(name);
         }
-        return search.result(Optional.empty());
+        return search.answer(call, Optional.empty());
+    }
+
+    private SearchAnswer answer(Call call, Optional<String> next) {
+        boolean isFirstPage = call.query().find("after").orElse("").isEmpty();
+        List<String> names = isFirstPage && !search.onlyKeys() && !search.onlyValues()
+                ? Reads.names(call, search.in(), /* withSchemas= */ true)
+                : List.of();
+        return new SearchAnswer(
+                matches,
+                namespaces,
+                unsearched,
+                next,
+                firstOf(names.stream().filter(this::isIn)),
+                firstOf(names.stream().flatMap(name -> descriptions(call.state().schemaOf(name), name))));
+    }
+
+    private Stream<DescriptionView> descriptions(Schema schema, String namespace) {
+        return schema.rules().stream()
+                .flatMap(rule -> rule instanceof KeyRule ofKeys ? Stream.of(ofKeys) : Stream.empty())
+                .flatMap(rule -> Descriptions.shown(rule).filter(this::isIn).stream()
+                        .map(text -> new DescriptionView(rule.target(), namespace, text)));
+    }
+
+    private static <T> Optional<List<T>> firstOf(Stream<T> found) {
+        return Optional.of(found.limit(OTHER_MATCHES_MAX).toList()).filter(list -> !list.isEmpty());
     }
 
     public void add(String namespace, boolean isSealed, Map<String, String> values) {

@@ -74,7 +74,8 @@ public final class Descriptions {
         return target.endsWith(Schema.WHOLE_LIST);
     }
 
-    static Optional<String> shown(KeyRule rule) {
+    /** Returns the description that a person wrote into that rule. */
+    public static Optional<String> shown(KeyRule rule) {
         return rule.description().filter(text -> !text.equals(TYPE_MARK));
     }
 

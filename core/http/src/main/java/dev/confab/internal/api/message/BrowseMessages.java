@@ -1,6 +1,7 @@
 package dev.confab.internal.api.message;
 
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.api.message.ValueMessages.SearchMatch;
 import dev.confab.internal.json.Json;
 import java.time.Instant;
 import java.util.List;
@@ -42,6 +43,15 @@ public interface BrowseMessages {
 
     /** What the schema of that layer says of a key, or of a list by its name. */
     record DescriptionView(String key, String layer, String text) {}
+
+    /** A {@link ValueMessages.SearchPage}. The first one also has the names and descriptions that contain the text, if any do. */
+    record SearchAnswer(
+            List<SearchMatch> matches,
+            long namespaces,
+            long unsearched,
+            Optional<String> next,
+            Optional<List<String>> matchingNamespaces,
+            Optional<List<DescriptionView>> matchingDescriptions) {}
 
     record DescriptionBody(String text) {}
 
