@@ -1,6 +1,7 @@
 // What an application sees, and the namespaces below it. Without a namespace, the first page.
 import { h } from '../preact.js';
 import { useApi } from '../api.js';
+import { trimmed } from '../naming.js';
 import { root } from '../proposals/names.js';
 import { ErrorBoundary, Form, all, authorship, button, field, go, link, loaded, pages, row, submit, table } from '../ui.js';
 import { Entries } from './entries.js';
@@ -36,7 +37,7 @@ export function Browse({ at }) {
         list,
         h(
             Form,
-            { onSubmit: ({ ns }) => go('browse', { ns: ns.trim() }) },
+            { onSubmit: ({ ns }) => go('browse', { ns: trimmed(ns) || null }) },
             row(field('Open or create a namespace', { name: 'ns', required: true, placeholder: 'prod/acme/orders' }), submit('Open')),
         ),
     );

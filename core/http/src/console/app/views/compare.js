@@ -1,23 +1,43 @@
 // What differs between two environments, and copying from one into the draft.
 import { h, useState } from '../preact.js';
-import { useApi, wholeValue } from '../api.js';
-import { Changes, movedKeys } from '../changes.js';
-import { addToDraft, draft, draftOf, unitsOf } from '../draft.js';
+import { useApi, useReading, wholeValue } from '../api.js';
+import { Changes, movedKeys, sides } from '../changes.js';
+import { addToDraft, draft, draftOf, replacedBy, unitsOf } from '../draft.js';
 import { listOf, readList, wholeList } from '../lists.js';
+import { hasKeys, hasOwnKeys, trimmed } from '../naming.js';
 import { copiedOrder } from '../order.js';
 import { useDraftRights } from '../proposals/rights.js';
-import { Form, all, badge, button, count, field, go, link, loaded, muted, note, pages, row, submit } from '../ui.js';
+import { Form, all, badge, button, count, field, go, link, loaded, muted, note, pages, row, some, submit, table } from '../ui.js';
 import { isHidden, isSealed, keyName } from '../values.js';
+import { nameNotice } from './unknown.js';
+
+const ROWS_MAX = 50;
 
 /** @param {import('../ui.js').ViewProps} props */
 export function Compare({ at }) {
     const { from, to, start } = at;
     const found = useApi('Comparisons', from && to ? 'comparisons' : '', { query: { from, to, start } });
+    const known = useReading(JSON.stringify([from, to]), from && to ? () => Promise.all([from, to].map(hasKeys)) : undefined);
+    /** @param {Api['Comparisons']} page */
+    const pairs = (page) => [
+        page.differences.length === 0 && note('good', 'Both have the same values.'),
+        page.differences.map((difference) =>
+            h(Pair, {
+                key: difference.namespace,
+                difference,
+                lists: page.lists?.[difference.namespace],
+                base: page.position,
+                reveal: found.reveal,
+            }),
+        ),
+        pages('compare', at, 'start', page.next),
+    ];
     return all(
         h('h1', null, 'Compare'),
         h(
             Form,
-            { onSubmit: (given) => go('compare', { from: given.from.replace(/\/$/, ''), to: given.to.replace(/\/$/, '') }) },
+            // The address trims the source, unless it exists as it is: then its keys can be copied out.
+            { onSubmit: (given) => go('compare', { from: given.from, to: trimmed(given.to) }) },
             row(
                 field('Source', { name: 'from', defaultValue: from, required: true, placeholder: 'staging' }),
                 field('Target', { name: 'to', defaultValue: to, required: true, placeholder: 'prod' }),
@@ -25,19 +45,17 @@ export function Compare({ at }) {
             ),
         ),
         from && to
-            ? loaded(found, (page) => [
-                  page.differences.length === 0 && note('good', 'Both have the same values.'),
-                  page.differences.map((difference) =>
-                      h(Pair, {
-                          key: difference.namespace,
-                          difference,
-                          lists: page.lists?.[difference.namespace],
-                          base: page.position,
-                          reveal: found.reveal,
-                      }),
-                  ),
-                  pages('compare', at, 'start', page.next),
-              ])
+            ? loaded(known, ([hasSource, hasTarget]) =>
+                  hasSource
+                      ? [
+                            nameNotice(to, false),
+                            !hasTarget &&
+                                found.data &&
+                                note('warn', `The target ${to} is unknown: it has no keys. Check the name, or save a copy to create it.`),
+                            loaded(found, pairs),
+                        ]
+                      : note('bad', `The source ${from} does not exist, or has no keys that you may read. Check the name.`),
+              )
             : h('p', { class: 'empty' }, 'Name two namespaces. Those below them are compared too.'),
     );
 }
@@ -50,7 +68,12 @@ function Pair({ difference, lists, base, reveal }) {
     const { namespace, to: source, sealed, changes: list, moves = [], expiries = [] } = difference;
     const { missing } = useDraftRights([namespace]);
     const [chosen, choose] = useState(/** @type {Set<string>} */ (new Set()));
-    const drafted = unitsOf(draft.use().filter((change) => change.namespace === namespace)).length;
+    const own = draft.use().filter((change) => change.namespace === namespace);
+    const drafted = unitsOf(own).length;
+    const isDrafted = replacedBy(own);
+    const onlyRemoves = list.length > 0 && list.every(({ after }) => after === undefined);
+    const isSourceEmpty =
+        useReading(JSON.stringify([source, onlyRemoves]), onlyRemoves ? () => hasOwnKeys(source) : undefined).data === false;
     const obstacle = missing ?? (sealed && 'Sealed values always differ, and cannot be copied');
 
     const added = new Set(list.filter(({ before }) => before === undefined).map(({ key }) => key));
@@ -93,8 +116,22 @@ function Pair({ difference, lists, base, reveal }) {
     const isCopyable = ({ after = '' }) => !obstacle && !isSealed(after);
     const temporary = new Set(expiries.filter(({ after }) => after).map(({ key }) => listOf(lists, key) ?? key));
     /** @param {Api['Change']} change */
-    const name = (change) =>
-        choice(unitOf(change), all(keyName(change.key), temporary.has(unitOf(change)) && badge('warn', 'temporary')), !isCopyable(change));
+    function draftMark(change) {
+        const { value = null, mask } = own.find(({ key }) => key === change.key) ?? {};
+        const isCopied = [value, mask].includes(change.after ?? null);
+        return isDrafted(change) && (isCopied ? badge('good', 'copied') : badge('info', 'edited in the draft'));
+    }
+    /** The source is on the left, as in the form. @param {Api['Change']} change */
+    const cells = (change) => [
+        choice(
+            unitOf(change),
+            all(keyName(change.key), temporary.has(unitOf(change)) && badge('warn', 'temporary'), draftMark(change)),
+            !isCopyable(change),
+        ),
+        ...sides(change, (key) => reveal(key, namespace), [namespace, source]).reverse(),
+    ];
+    const titles = [`From ${source}`, `To ${namespace}`];
+    const others = { changes: [], moves, expiries: expiries.map((each) => ({ ...each, before: each.after, after: each.before })) };
     /** The place of an added key comes with its value. @param {import('../changes.js').Move} move */
     const moved = (move) => (presentKeys(move).length > 0 ? choice(idOf(move), movedKeys(move), Boolean(missing)) : movedKeys(move));
     // Also the rows that are not shown yet.
@@ -107,6 +144,7 @@ function Pair({ difference, lists, base, reveal }) {
             Form,
             { onSubmit: copy },
             h('h2', null, namespace),
+            isSourceEmpty && note('warn', `${source} does not exist, so a copy only removes keys of ${namespace}.`),
             temporary.size > 0 && note('warn', `${source} has ${count(temporary.size, 'temporary value')}, which a copy makes permanent.`),
             row(
                 button(isAllChosen ? 'Choose none' : 'Choose all', () => choose(new Set(isAllChosen ? [] : units)), {
@@ -115,7 +153,13 @@ function Pair({ difference, lists, base, reveal }) {
                 }),
                 chosen.size > 0 && muted(`${chosen.size} of ${new Set(units).size} chosen`),
             ),
-            h(Changes, { difference, reveal: (key) => reveal(key, namespace), name, moved, titles: [namespace, source] }),
+            list.length > 0 &&
+                h(
+                    'div',
+                    { class: 'difference changes' },
+                    some(list, ROWS_MAX, 'row', (shown) => table(['Key', ...titles], shown.map(cells))),
+                ),
+            moves.length + expiries.length > 0 && h(Changes, { difference: others, reveal, moved, titles }),
             row(
                 submit('Copy the chosen keys into the draft', chosen.size === 0),
                 muted(obstacle),

@@ -1,42 +1,27 @@
 // The keys and lists that the applications of a namespace see.
-import { h, useState } from '../preact.js';
+import { h } from '../preact.js';
 import { Problem, useApi } from '../api.js';
 import { withoutDescriptions } from '../choices.js';
-import { addToDraft, draft, replacedBy, unitsOf } from '../draft.js';
+import { addToDraft, draft, setDraft, unitsOf } from '../draft.js';
 import { isInList, itemsOf, listOf, wholeList } from '../lists.js';
 import { withMasks } from '../masks.js';
 import { useProposed } from '../proposals/marks.js';
 import { useDraftRights } from '../proposals/rights.js';
-import {
-    Form,
-    address,
-    all,
-    authorship,
-    badge,
-    breakable,
-    button,
-    count,
-    go,
-    link,
-    loaded,
-    muted,
-    note,
-    pages,
-    row,
-    table,
-    time,
-} from '../ui.js';
+import { Form, all, authorship, badge, breakable, button, count, go, link, loaded, muted, note, pages, row, table, time } from '../ui.js';
 import { keyName, value } from '../values.js';
-import { useWork } from '../work.js';
-import { DescribeButton, DescriptionEditor, description, descriptionOf } from './description.js';
+import { DescribeButton, description, descriptionOf } from './description.js';
+import { useDrafted } from './drafted.js';
+import { useEditor } from './editor.js';
 import { flagOf } from './flag-rules.js';
-import { KeyEditor } from './key.js';
 import { LayerNotice, SURVEY_MILLIS, useLayers } from './layers.js';
-import { ListEditor, beginListEdit } from './list.js';
+import { beginListEdit } from './list.js';
 import { OrderedKeys } from './ordered.js';
+import { nameNotice, useIsUnknown } from './unknown.js';
 import { Uptake } from './uptake.js';
 
 const SHORT_KEY_CHARS = 20;
+
+const DRAFTED_ROWS_MAX = 50;
 
 /** Short keys without descriptions leave the room to their values. @param {Api['Entries']} page */
 const needsWideKeys = ({ entries, descriptions = [] }) =>
@@ -57,8 +42,9 @@ export function Entries({ at, hasChildren }) {
     const rollouts = useApi('Rollouts', 'rollouts', { query: { open: true } }).data?.rollouts ?? [];
     const { proposalsOf, unread } = useProposed(layering.layers);
     const { missing, mustPropose } = useDraftRights([ns]);
-    const drafted = draft.use().filter((change) => change.namespace === ns);
-    const isDrafted = replacedBy(drafted);
+    const { drafted, preview, withoutRow } = useDrafted(ns, page.data?.entries ?? []);
+    const added = at.after || at.order ? [] : withoutRow(at.filter);
+    const isUnknown = useIsUnknown(ns, layering, page.data?.keys === 0 && !hasChildren);
     const [editor, edit] = useEditor(ns, layering);
     const base = page.data?.position ?? '';
     const origin = { namespace: ns, base, seen: [] };
@@ -67,6 +53,32 @@ export function Entries({ at, hasChildren }) {
     /** @param {Api['Entry']} entry */
     const shown = (entry) =>
         all(value(entry.key, entry.value, page.reveal), entry.cut && muted('and more'), entry.temporary && badge('warn', 'temporary'));
+
+    /** The key keeps a failure with its row. @param {string} text @param {string} name @param {() => unknown} onSubmit */
+    const action = (text, name, onSubmit) =>
+        h(
+            Form,
+            { key: `${text} ${name}`, onSubmit },
+            h('button', { ...needsWrite, class: 'small', 'aria-label': `${text} ${name}` }, text),
+        );
+
+    /** @param {{own: import('../draft.js').Change[], list?: string}} unit */
+    function draftedCells({ own, list }) {
+        const name = list ?? own[0].key;
+        const begin = async () => {
+            const seen = await withMasks(ns, own);
+            edit(list ? await beginListEdit({ ...origin, seen }, list, ns) : { ...origin, seen, key: name });
+        };
+        const takeOut = () => setDraft(draft.value.filter((change) => !own.includes(change)));
+        return [
+            keyName(name),
+            preview(own, list),
+            'here',
+            muted('not saved yet'),
+            '',
+            row(action('Edit', name, begin), action('Take out', name, takeOut)),
+        ];
+    }
 
     /** @param {Api['Entries']} data @param {Row} row */
     function cells(data, { list, entries }) {
@@ -78,9 +90,6 @@ export function Entries({ at, hasChildren }) {
             const seen = await withMasks(ns, own);
             edit(list ? await beginListEdit({ ...origin, seen }, list, layer) : { ...origin, seen, entry, key, description: described });
         };
-        /** @param {string} text @param {() => unknown} onSubmit */
-        const change = (text, onSubmit) =>
-            h(Form, { onSubmit }, h('button', { ...needsWrite, class: 'small', 'aria-label': `${text} ${list ?? key}` }, text));
         return [
             all(
                 list ? keyName(list) : link(keyName(key), 'history', { ns: layer, key }),
@@ -90,8 +99,8 @@ export function Entries({ at, hasChildren }) {
             ),
             all(
                 list ? items(data, list, entries) : shown(entry),
-                entries.some(isDrafted) && badge('info', 'in the draft'),
                 marks(entries),
+                own.length > 0 && preview(own, list),
                 !list && flagOf(key) && muted(link('Rules and trial', 'flags', { ns, name: flagOf(key), layers: at.layers })),
             ),
             all(
@@ -101,8 +110,9 @@ export function Entries({ at, hasChildren }) {
             authorship(entry.changed),
             readers(usage, entries),
             row(
-                change(layer === ns ? 'Edit' : 'Override', begin),
-                layer === ns && change('Remove', () => addToDraft(origin, list ? wholeList(list, []) : [{ key, value: null }])),
+                action(layer === ns ? 'Edit' : 'Override', list ?? key, begin),
+                layer === ns &&
+                    action('Remove', list ?? key, () => addToDraft(origin, list ? wholeList(list, []) : [{ key, value: null }])),
             ),
         ];
     }
@@ -140,13 +150,14 @@ export function Entries({ at, hasChildren }) {
     }
 
     if (hasChildren && Problem.is(page.error, 'denied')) {
-        return muted(page.error?.message);
+        return all(muted(page.error?.message), editor);
     }
     return all(
+        nameNotice(ns, isUnknown),
         row(
             h(
                 Form,
-                { onSubmit: ({ filter }) => go('browse', { ns, filter: filter || null, order: at.order, layers: at.layers }) },
+                { onSubmit: ({ filter }) => go('browse', { ns, filter: filter.trim() || null, order: at.order, layers: at.layers }) },
                 h('input', {
                     type: 'search',
                     name: 'filter',
@@ -190,10 +201,15 @@ export function Entries({ at, hasChildren }) {
                       { class: needsWideKeys(data) ? 'entries wide-keys' : 'entries' },
                       table(
                           ['Key', 'Value', 'Layer', 'Changed', 'Read by', 'Actions'],
-                          rowsOf(data.entries, data.lists).map((each) => cells(data, each)),
+                          [
+                              ...added.slice(0, DRAFTED_ROWS_MAX).map(draftedCells),
+                              ...rowsOf(data.entries, data.lists).map((each) => cells(data, each)),
+                          ],
                           at.filter ? 'No key has this text. Try a shorter one.' : 'There are no keys here yet. Add the first one above.',
                       ),
                   ),
+            added.length > DRAFTED_ROWS_MAX &&
+                row(muted(`The draft has ${count(added.length - DRAFTED_ROWS_MAX, 'more key')}. Filter to find one.`)),
             usage?.keys.some((each) => each.onlyWatching?.length) &&
                 row(
                     muted('“Only watched”: the application has bound no bean to the key. Its code may still read it from the Environment.'),
@@ -228,25 +244,4 @@ function rowsOf(entries, lists) {
         rows.set(name, { list, entries: [...(rows.get(name)?.entries ?? []), entry] });
     }
     return [...rows.values()];
-}
-
-/** @typedef {import('./key.js').KeyEdit | import('./list.js').ListEdit | import('./description.js').DescriptionEdit} Edit */
-
-/** Returns the open dialog, and a function that opens one. @param {string} ns @param {import('./layers.js').Layers} layering @returns {[Children, (edit: Edit) => void]} */
-export function useEditor(ns, { layer }) {
-    const [opened, open] = useState(/** @type {Edit | null} */ (null));
-    const [edit, onChange] = useWork(address('browse', { ns }), `an edit in ${ns}`, opened);
-    const onClose = () => {
-        onChange();
-        open(null);
-    };
-    const props = { isTyped: edit !== opened, onChange, onClose };
-    /** @param {Edit} edit */
-    function dialog(edit) {
-        if ('described' in edit) {
-            return h(DescriptionEditor, { ...props, edit });
-        }
-        return 'items' in edit ? h(ListEditor, { ...props, edit }) : h(KeyEditor, { ...props, edit, layer });
-    }
-    return [edit && dialog(edit), (next) => open((old) => old ?? next)];
 }

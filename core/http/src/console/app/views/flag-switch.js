@@ -1,6 +1,6 @@
-// Confirms switching a flag off or on, and saves or proposes it. The node decides what is written.
+// Confirms switching a flag off or on, and saves or proposes it.
 import { h, useState } from '../preact.js';
-import { useApi, warnings } from '../api.js';
+import { useApi, useReading, warnings } from '../api.js';
 import { differences } from '../changes.js';
 import { propose } from '../proposals/actions.js';
 import { newId } from '../proposals/names.js';
@@ -8,23 +8,36 @@ import { BLANK_TIMING } from '../timing.js';
 import { Dialog, go, loaded, muted, note, reasonField } from '../ui.js';
 import { verdict } from '../values.js';
 import { saveChanges, transaction, withBase } from '../writes.js';
+import { planSwitch } from './flag-plan.js';
 
-/** @typedef {{name: string, to: 'off' | 'on'}} Switch */
+/** @typedef {{name: string, to: 'off' | 'on', reason?: string}} Switch */
 
-/** @param {Switch & {ns: string, layer?: string[], mustPropose: boolean, onClose: () => void}} props */
-export function FlagSwitch({ ns, layer, name, to, mustPropose, onClose }) {
-    const [reason, setReason] = useState('');
+/**
+ * @param {object} props
+ * @param {Switch} props.switching
+ * @param {string} props.ns
+ * @param {string[]} [props.layer]
+ * @param {boolean} props.mustPropose
+ * @param {(switching: Switch) => void} props.onChange
+ * @param {(name: string) => Promise<void>} props.onEdit opens the editor of a flag that cannot be switched
+ * @param {() => void} props.onClose
+ */
+export function FlagSwitch({ switching, ns, layer, mustPropose, onChange, onEdit, onClose }) {
+    const { name, to, reason = '' } = switching;
     const [progress, report] = useState('');
     const [proposalId] = useState(newId);
-    const planned = useApi('FlagSwitch', 'flag-switches/-', { query: { namespaceName: ns, layer, name, to } });
+    const planned = useReading(JSON.stringify([ns, layer, name, to]), () => planSwitch(ns, layer, name, to));
     const plan = planned.error ? undefined : planned.data;
-    const changes = plan ? changesOf(ns, plan.write) : [];
-    const preview = useApi('Tried', plan ? 'transactions' : '', { query: { dryRun: true }, body: transaction(changes) });
+    const changes = plan?.changes.map((change) => ({ ...change, namespace: ns, base: '' })) ?? [];
+    const isRefused = plan?.changes.length === 0;
+    const preview = useApi('Tried', changes.length > 0 ? 'transactions' : '', { query: { dryRun: true }, body: transaction(changes) });
     /** @param {string} warning */
-    const isUnexpected = (warning) => !plan?.write.expectedWarnings.includes(warning);
+    const isUnexpected = (warning) => !plan?.isExpected?.(warning);
 
     async function onSubmit() {
-        if (!plan || !preview.data) {
+        if (isRefused) {
+            return onEdit(name);
+        } else if (!plan || !preview.data) {
             throw new Error('Nothing was written, since no change is shown above.');
         }
         const list = withBase(changes, plan.position);
@@ -34,35 +47,37 @@ export function FlagSwitch({ ns, layer, name, to, mustPropose, onClose }) {
             go('proposal', await propose(proposalId, list, timing, report));
         } else {
             const { revision } = await saveChanges({ list, timing, tried: preview.data }, report);
-            go('switched', { ns, name, to, revision, layers: layer?.join() });
+            go('switched', { ns, name, to, revision, layers: layer?.join(), first: plan.isFirst || null });
             warnings.set(warnings.value.filter(isUnexpected));
         }
     }
 
     return h(
         Dialog,
-        { title: `Switch ${to} ${name}`, action: mustPropose ? 'Propose' : `Switch ${to}`, isTyped: false, onClose, onSubmit },
+        {
+            title: `Switch ${to} ${name}`,
+            action: isRefused ? 'Edit the rules' : mustPropose ? 'Propose' : `Switch ${to}`,
+            isTyped: reason !== '',
+            onClose,
+            onSubmit,
+        },
         loaded(planned, (plan) =>
-            loaded(preview, (tried) => [
-                differences(tried.differences, preview.reveal),
-                plan.write.remark && note('info', `Note: ${plan.write.remark}`),
-                plan.obstacles.map((why) => note('bad', `It may stay on: ${why}`)),
-                plan.warnings.map((text) => note('warn', `Warning: ${text}`)),
-                verdict({
-                    ...tried,
-                    denial: mustPropose ? undefined : tried.denial,
-                    warnings: tried.warnings?.filter(isUnexpected),
-                }),
-            ]),
+            isRefused
+                ? !progress && note('warn', plan.remark)
+                : loaded(preview, (tried) => [
+                      differences(tried.differences, preview.reveal),
+                      plan.remark && note('info', `Note: ${plan.remark}`),
+                      plan.obstacles?.map((why) => note('bad', `It may stay on: ${why}`)),
+                      plan.warnings?.map((text) => note('warn', `Warning: ${text}`)),
+                      verdict({
+                          ...tried,
+                          denial: mustPropose ? undefined : tried.denial,
+                          warnings: tried.warnings?.filter(isUnexpected),
+                      }),
+                  ]),
         ),
-        reasonField(reason, setReason, true),
-        mustPropose && muted('Nothing changes until somebody else approves it.'),
+        (!isRefused || reason) && reasonField(reason, (typed) => onChange({ ...switching, reason: typed }), !isRefused),
+        mustPropose && !isRefused && muted('Nothing changes until somebody else approves it.'),
         progress && note('warn', progress),
     );
-}
-
-/** @param {string} namespace @param {Api['FlagSwitch']['write']} write */
-function changesOf(namespace, { key, text, removes }) {
-    const changes = [{ key, value: text }, ...removes.map((other) => ({ key: other, value: null }))];
-    return changes.map((change) => ({ ...change, namespace, base: '' }));
 }

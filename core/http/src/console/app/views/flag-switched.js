@@ -5,7 +5,7 @@ import { all, link, loaded, muted, note, row } from '../ui.js';
 import { verdicts } from './uptake.js';
 
 /** @param {import('../ui.js').ViewProps} props */
-export function FlagSwitched({ at: { ns, name, to, revision, layers } }) {
+export function FlagSwitched({ at: { ns, name, to, revision, layers, first } }) {
     const query = { namespaceName: ns, layer: layers?.split(','), name };
     const page = useApi('Flags', 'flags/-', { query });
     const plan = useApi('FlagSwitch', 'flag-switches/-', { query: { ...query, to: 'off' } });
@@ -19,7 +19,11 @@ export function FlagSwitched({ at: { ns, name, to, revision, layers } }) {
         loaded(page, ({ flags: [flag] }) =>
             // The node cannot read sealed rules, so there the revision decides.
             (flag?.switched ? flag.switched.toLowerCase() === to : flag?.changed?.revision === Number(revision))
-                ? loaded(plan, (plan) => loaded(arrival, ({ rows }) => outcome(name, to, plan, to === 'off' ? unexplained(rows) : rows)))
+                ? loaded(plan, (plan) =>
+                      loaded(arrival, ({ rows }) =>
+                          outcome(name, to === 'on' && !first ? 'on again' : to, plan, to === 'off' ? unexplained(rows) : rows),
+                      ),
+                  )
                 : note('warn', `${name} is not ${to}. See its rules under Flags.`),
         ),
         loaded(arrival, verdicts),
@@ -46,8 +50,8 @@ function isHiddenOnlyBelow(ns, { application, key, tone }, hidden) {
 /** @param {string} name @param {string} to @param {Api['FlagSwitch']} plan @param {Api['Uptake']['rows']} rows */
 function outcome(name, to, { write, obstacles, warnings }, rows) {
     const isTaken = rows.every(({ key, tone }) => tone === 'good' || (key !== '' && key !== write.key));
-    if (to === 'on') {
-        return isTaken ? note('good', `${name} is on again.`) : note('warn', `${name} is on again, but not in all applications below.`);
+    if (to !== 'off') {
+        return isTaken ? note('good', `${name} is ${to}.`) : note('warn', `${name} is ${to}, but not in all applications below.`);
     }
     return [
         obstacles.map((why) => note('bad', `${name} may still be on: ${why}`)),

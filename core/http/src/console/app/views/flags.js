@@ -1,17 +1,20 @@
 // The page of an application's feature flags.
 import { h, useState } from '../preact.js';
-import { send, useApi } from '../api.js';
+import { useApi } from '../api.js';
 import { draft, draftOf } from '../draft.js';
 import { withMasks } from '../masks.js';
 import { useDraftRights } from '../proposals/rights.js';
-import { Form, all, authorship, badge, breakable, link, loaded, muted, note, pages, row, table } from '../ui.js';
+import { Form, address, all, authorship, badge, breakable, link, loaded, muted, note, pages, row, table } from '../ui.js';
 import { keyName } from '../values.js';
+import { useWork } from '../work.js';
 import { description } from './description.js';
-import { useEditor } from './entries.js';
+import { useEditor } from './editor.js';
 import { PREFIX, SubjectFields, flagOf, result, rules, unreadable, useTrial } from './flag-rules.js';
+import { readFlag } from './flag-plan.js';
 import { FlagSwitch } from './flag-switch.js';
 import { LayerNotice, useLayers } from './layers.js';
 import { pathTitle } from './tree.js';
+import { nameNotice, useIsUnknown } from './unknown.js';
 
 const NAMES_MAX = 3;
 
@@ -34,7 +37,29 @@ export function Flags({ at }) {
     const drafted = draft.use().filter((change) => change.namespace === ns);
     const { missing, mustPropose } = useDraftRights([ns]);
     const [editor, edit] = useEditor(ns, layering);
-    const [switching, setSwitching] = useState(/** @type {import('./flag-switch.js').Switch | null} */ (null));
+    const isUnknown = useIsUnknown(ns, layering, page.data?.flags.every((flag) => flag.layer !== ns) ?? false);
+    const [opened, setSwitching] = useState(/** @type {import('./flag-switch.js').Switch | null} */ (null));
+    const [switching, keep] = useWork(address('flags', { ns }), `the switch of a flag in ${ns}`, opened);
+    const closeSwitch = () => {
+        keep();
+        setSwitching(null);
+    };
+
+    /** Without a name, for a new flag. @param {string} name */
+    const editFlag = async (name) =>
+        edit(await beginEdit(ns, layering.layer, name, page.data?.flags.find((flag) => flag.name === name)?.description));
+
+    /** @param {string} text @param {() => unknown} onSubmit @param {string} [name] */
+    const action = (text, onSubmit, name) =>
+        h(
+            Form,
+            { key: `${text} ${name}`, onSubmit },
+            h(
+                'button',
+                { disabled: Boolean(missing), title: missing, class: name && 'small', 'aria-label': name && `${text} ${name}` },
+                text,
+            ),
+        );
 
     /** @param {Api['Flag']} flag */
     function cells(flag) {
@@ -49,13 +74,6 @@ export function Flags({ at }) {
             isPrefixedTrue ||
             temporary ||
             rollouts.some(({ namespaces }) => namespaces.some((each) => layering.layers.includes(each)));
-        /** @param {string} text @param {() => unknown} onSubmit */
-        const action = (text, onSubmit) =>
-            h(
-                Form,
-                { onSubmit },
-                h('button', { disabled: Boolean(missing), title: missing, class: 'small', 'aria-label': `${text} ${name}` }, text),
-            );
         return [
             all(
                 link(keyName(name), 'browse', { ns, filter: PREFIX + name, layers }),
@@ -69,16 +87,22 @@ export function Flags({ at }) {
             layer === ns ? 'here' : link(breakable(layer, '/'), 'flags', { ns: layer }),
             changed && authorship(changed),
             row(
-                mayBeBoolean && mayBeOn && action('Switch off', () => setSwitching({ name, to: 'off' })),
-                isOff && layer === ns && action('Switch on', () => setSwitching({ name, to: 'on' })),
-                action(layer === ns ? 'Edit' : 'Override', async () => edit(await beginEdit(ns, layering.layer, flag))),
+                mayBeBoolean && mayBeOn && !isUnknown && action('Switch off', () => setSwitching({ name, to: 'off' }), name),
+                isOff && layer === ns && action('Switch on', () => setSwitching({ name, to: 'on' }), name),
+                action(layer === ns ? 'Edit' : 'Override', () => editFlag(name), name),
             ),
         ];
     }
 
     return all(
         pathTitle(ns),
-        row(h('h2', null, 'Flags'), name && link('All flags', 'flags', { ns, layers }), link('All keys', 'browse', { ns, layers })),
+        nameNotice(ns, isUnknown),
+        row(
+            h('h2', null, 'Flags'),
+            action('Add a flag', () => editFlag('')),
+            name && link('All flags', 'flags', { ns, layers }),
+            link('All keys', 'browse', { ns, layers }),
+        ),
         h(LayerNotice, { at, shown: layering, view: 'flags' }),
         drafted.length > 0 &&
             note('info', 'Your draft is not saved yet. ', link(mustPropose ? 'Review and propose' : 'Review and save', 'draft')),
@@ -92,13 +116,14 @@ export function Flags({ at }) {
                 table(
                     ['Flag', 'Saved rules', 'The subject gets', 'Layer', 'Changed', 'Actions'],
                     data.flags.map(cells),
-                    `There is no flag here. Add a key that begins with “${PREFIX}”.`,
+                    name ? `There is no flag ${name} here.` : 'There is no flag here yet. Add the first one above.',
                 ),
             ),
             pages('flags', at, 'after', data.next),
         ]),
         editor,
-        switching && h(FlagSwitch, { ...switching, ns, layer: layering.layer, mustPropose, onClose: () => setSwitching(null) }),
+        switching &&
+            h(FlagSwitch, { switching, ns, layer: layering.layer, mustPropose, onChange: keep, onEdit: editFlag, onClose: closeSwitch }),
     );
 }
 
@@ -108,16 +133,16 @@ function rejection(names) {
     return names.length > 0 && note('bad', `Rejected by ${names.slice(0, NAMES_MAX).join(', ')}${more}, where these rules have no effect.`);
 }
 
-/** @param {string} namespace @param {string[] | undefined} layer @param {Api['Flag']} flag */
-async function beginEdit(namespace, layer, { name, description }) {
-    const page = await send('Entries', 'entries/-', { query: { namespaceName: namespace, layer, filter: PREFIX + name } });
-    const entry = page.entries.find(({ key }) => flagOf(key) === name);
-    if (!entry) {
-        throw new Error('Its key was not found. Look for it under All keys.');
-    }
+/**
+ * A flag that does not exist, or no longer, is added.
+ * @param {string} namespace @param {string[] | undefined} layer @param {string} name @param {Api['Description']} [description]
+ */
+async function beginEdit(namespace, layer, name, description) {
+    const { position, entry } = await readFlag(namespace, layer, name);
+    const key = entry?.key ?? PREFIX + name;
     const seen = await withMasks(
         namespace,
-        draftOf(namespace).filter(({ key }) => key === entry.key),
+        draftOf(namespace).filter((change) => change.key === key),
     );
-    return { namespace, base: page.position, seen, entry, key: entry.key, description };
+    return { namespace, base: position, seen, entry, key, description };
 }

@@ -2,11 +2,11 @@
 import { h, useState } from '../preact.js';
 import { wholeValue } from '../api.js';
 import { choiceField, choicesOf, withoutDescriptions } from '../choices.js';
-import { addToDraft } from '../draft.js';
+import { addToDraft, draft, setDraft } from '../draft.js';
 import { Dialog, button, field, muted, note, row } from '../ui.js';
 import { ENTER_HINT, isHidden, isOneLine, isSealed, valueArea } from '../values.js';
 import { description } from './description.js';
-import { DraftTrial, examples, flagOf } from './flag-rules.js';
+import { DraftTrial, PREFIX, examples, flagOf } from './flag-rules.js';
 
 /**
  * @typedef {{namespace: string, base: string, seen: import('../draft.js').Change[]}} Origin
@@ -38,14 +38,26 @@ export function KeyEditor({ edit, layer, isTyped, onChange, onClose }) {
         setText(`${text}\n`);
         document.querySelector('textarea')?.focus();
     };
+    function onSubmit() {
+        // only a key that exists in the draft alone can be renamed
+        const former = entry ? undefined : edit.seen[0]?.key;
+        const name = entry || key === former ? key : key.trim();
+        if (name === '' || (!entry && name === PREFIX)) {
+            throw new Error(name ? `Write the flag’s name after “${PREFIX}”.` : 'A key needs more than spaces.');
+        }
+        addToDraft(edit, [{ key: name, value: stored }]);
+        if (former && former !== name) {
+            setDraft(draft.value.filter((change) => change.namespace !== edit.namespace || change.key !== former));
+        }
+    }
     return h(
         Dialog,
         {
-            title: entry?.key ?? 'Add a key',
+            title: entry?.key ?? edit.seen[0]?.key ?? 'Add a key',
             action: 'Add to the draft',
             isTyped,
             onClose,
-            onSubmit: () => addToDraft(edit, [{ key: entry?.key ?? key.trim(), value: stored }]),
+            onSubmit,
         },
         !entry && field('Key', { required: true, value: key, onInput: (event) => onChange({ ...edit, key: event.currentTarget.value }) }),
         choices.length > 0
@@ -69,10 +81,9 @@ export function KeyEditor({ edit, layer, isTyped, onChange, onClose }) {
         flag && text && h(DraftTrial, { ns: edit.namespace, layer, name: flag, text: stored }),
         muted(withoutDescriptions(entry?.rule)),
         description(edit.description, edit.namespace),
-        entry &&
-            whole === undefined &&
+        whole === undefined &&
             !text &&
-            (isSealed(entry.value) && drafted === undefined
+            (entry && isSealed(entry.value) && drafted === undefined
                 ? muted('The present value is sealed. It can be replaced, but not shown.')
                 : button(`Begin with the ${drafted === undefined ? 'present' : 'draft’s'} value`, () =>
                       load().catch((failure) => setError(failure.message)),

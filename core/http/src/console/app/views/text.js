@@ -1,50 +1,65 @@
 // Edits a namespace as text. The node finds what was changed, and only that goes into the draft, each list whole.
-import { h, useEffect, useState } from '../preact.js';
-import { Problem, changes, send } from '../api.js';
-import { addToDraft, draftOf, hasMask, valuesOf } from '../draft.js';
+import { h, useRef } from '../preact.js';
+import { Problem, send, useApi } from '../api.js';
+import { addToDraft, draft, hasMask, valuesOf } from '../draft.js';
 import { listOf, wholeList } from '../lists.js';
 import { useDraftRights } from '../proposals/rights.js';
 import { Form, address, all, area, button, go, loaded, muted, note, row, submit } from '../ui.js';
 import { useWork } from '../work.js';
+import { useLayers } from './layers.js';
 import { pathTitle } from './tree.js';
+import { nameNotice, useIsUnknown } from './unknown.js';
 
 /** @typedef {import('./key.js').Origin & Api['Text'] & {edited?: string}} Edit */
 
 /** @param {import('../ui.js').ViewProps} props */
 export function TextEditor({ at: { ns, format = 'yaml' } }) {
-    const [read, setRead] = useState(/** @type {{data?: Edit, error?: Error}} */ ({}));
-    const [data, keep] = useWork(address('text', { ns, format }), `${ns} as ${format}`, read.data);
+    const seen = draft.use().filter((change) => change.namespace === ns);
+    const body = { format, changes: valuesOf(seen), order: seen.find((change) => change.order)?.order };
+    const read = useApi('Text', 'texts/-', { query: { namespaceName: ns }, body });
+    const present = read.data && { ...read.data, namespace: ns, base: read.data.position, seen };
+    // a text that is being edited does not follow changes
+    const begun = useRef(/** @type {Edit | undefined} */ (undefined));
+    begun.current ??= present;
+    const [data, keep] = useWork(address('text', { ns, format }), `${ns} as ${format}`, begun.current);
     const { missing } = useDraftRights([ns]);
-    useEffect(() => {
-        // a text that is being edited does not follow changes
-        if (!data) {
-            const seen = draftOf(ns);
-            const body = { format, changes: valuesOf(seen), order: seen.find((change) => change.order)?.order };
-            send('Text', 'texts/-', { query: { namespaceName: ns }, body }).then(
-                (text) => setRead((old) => (old.data ? old : { data: { ...text, namespace: ns, base: text.position, seen } })),
-                (error) => setRead((old) => (old.data ? old : { error })),
-            );
-        }
-    }, [changes.use()]);
+    const isUnknown = useIsUnknown(ns, useLayers({ ns }), Boolean(present));
 
     /** @param {Edit} edit */
     async function add(edit) {
         addToDraft(edit, await changesOf(edit, format));
         keep();
-        go('draft');
+        go('draft', { text: ns, format });
     }
 
+    const mayDiscard = () => data?.edited === undefined || confirm('Discard what you typed?');
+
     function discard() {
-        if (data?.edited === undefined || confirm('Discard what you typed?')) {
+        if (mayDiscard()) {
             keep();
             go('browse', { ns });
         }
     }
 
+    function beginAgain() {
+        if (mayDiscard()) {
+            begun.current = present;
+            keep();
+        }
+    }
+
     return all(
         pathTitle(ns, 'Edit '),
+        nameNotice(ns, isUnknown),
         missing && note('info', `Read only: ${missing}.`),
-        loaded({ ...read, data }, (edit) =>
+        present &&
+            present.text !== data?.text &&
+            note(
+                'warn',
+                `This text has older values: ${ns} or your draft has changed since you began it. Only the keys and lists that you edit go into the draft. `,
+                button('Begin again with the present values', beginAgain, { class: 'small' }),
+            ),
+        loaded(data ? { data } : { error: read.error }, (edit) =>
             h(
                 Form,
                 { onSubmit: () => add(edit) },
