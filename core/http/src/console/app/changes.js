@@ -73,14 +73,22 @@ function part(kind, titles, items, cells, rowsMax = ROWS_MAX) {
     return items.length > 0 && h('div', { class: `difference ${kind}` }, rows);
 }
 
-/** @param {Api['Difference'][]} list @param {Reveal} reveal @param {number} [rowsMax] */
-export function differences(list, reveal, rowsMax) {
+/**
+ * @param {Api['Difference'][]} list @param {Reveal} reveal @param {number} [rowsMax]
+ * @param {(namespace: string, key: string) => Children} [remark] on the row of a key
+ */
+export function differences(list, reveal, rowsMax, remark) {
     return list.map(({ namespace, ...difference }) =>
         h(
             'section',
             { key: namespace },
             h('h2', null, link(namespace, 'browse', { ns: namespace })),
-            h(Changes, { difference, rowsMax, reveal: (key) => reveal(key, namespace) }),
+            h(Changes, {
+                difference,
+                rowsMax,
+                reveal: (key) => reveal(key, namespace),
+                name: ({ key }) => all(keyName(key), remark?.(namespace, key)),
+            }),
         ),
     );
 }

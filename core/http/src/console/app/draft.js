@@ -12,6 +12,8 @@ import { storageKey } from './session.js';
  * @property {string} [mask] shown in the place of a secret that the user has not seen
  * @property {string[]} [order] all keys of an edited text; such a change has the empty key
  * @property {boolean} [moves] whether that order moves keys that exist
+ * @property {Record<string, string>} [undoes] by key, who has made a change after the user began that this one, or its list, overwrites
+ * @property {boolean} [isUnmerged] whether a list or an order could not be merged, since the history lacks its base
  */
 
 /** @type {Shared<Change[]>} */
@@ -43,8 +45,8 @@ export function addToDraft({ namespace, base, seen = [] }, changes) {
         throw new Error('The draft stays as it was.');
     }
     // what is edited again keeps its base, since the user began with the draft's value
-    const bases = new Map([...replaced].map((old) => [old.key, old.base]));
-    const added = changes.map((change) => ({ ...change, namespace, base: bases.get(change.key) ?? base }));
+    const earlier = new Map([...replaced].map(({ key, base, undoes, isUnmerged }) => [key, { base, undoes, isUnmerged }]));
+    const added = changes.map((change) => ({ ...change, namespace, base, ...earlier.get(change.key) }));
     setDraft([...draft.value.filter((old) => !replaced.has(old)), ...added]);
 }
 
@@ -77,4 +79,19 @@ export function unitsOf(changes) {
             return [whole, ...changes.filter((item) => item.namespace === whole.namespace && isItem(item) && rest.delete(item))];
         });
     return [...lists, ...[...rest].map((change) => [change])];
+}
+
+/** How many changes the next save takes, if the user saves a large draft in parts. */
+export const partSize = new Shared(Infinity);
+
+/** Returns at most that many changes, with each list whole. @param {Change[]} list @param {number} size */
+export function firstPart(list, size) {
+    let room = size;
+    return list.length <= size ? list : unitsOf(list).flatMap((unit) => ((room -= unit.length) >= 0 ? unit : []));
+}
+
+/** Returns the draft, or the part of it that is being reviewed. */
+export function draftToSave() {
+    const part = firstPart(draft.value, partSize.value);
+    return part.length > 0 ? part : draft.value;
 }

@@ -4,7 +4,7 @@ import { send } from './api.js';
 /** @typedef {{key: string, value: string, mask?: string}} Value with `mask` in the place of a secret that the user has not seen */
 
 /** Other spellings of a name count too. @param {string} name */
-const loosely = (name) => name.toLowerCase().replace(/[-_]/g, '');
+export const loosely = (name) => name.toLowerCase().replace(/[-_]/g, '');
 
 /** @param {string} list @param {string} key */
 export const isInList = (list, key) =>

@@ -8,7 +8,7 @@ import { withPlaces } from './places.js';
  * @param {string} source @param {string} target @param {(key: string) => boolean} isCopied
  */
 export async function copiedOrder(source, target, isCopied) {
-    const [from, to] = await Promise.all([read(source), read(target)]);
+    const [from, to] = await Promise.all([readOrder(source), readOrder(target)]);
     const drafted = draftOf(target).find((change) => change.order);
     if (!(from.ordered || to.ordered || drafted)) {
         return [];
@@ -21,7 +21,7 @@ export async function copiedOrder(source, target, isCopied) {
 }
 
 /** @param {string} namespaceName */
-const read = (namespaceName) =>
+export const readOrder = (namespaceName) =>
     send('Namespace', 'namespaces/-', { query: { namespaceName } }).catch((error) =>
-        Problem.is(error, 'not-found') ? { ordered: false, keysInOrder: [] } : Promise.reject(error),
+        Problem.is(error, 'not-found') ? { ordered: false, keysInOrder: /** @type {string[]} */ ([]) } : Promise.reject(error),
     );

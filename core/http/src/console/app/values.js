@@ -1,6 +1,7 @@
 // Values and dry runs as people read them.
 import { h } from './preact.js';
 import { Problem } from './api.js';
+import { findingNote } from './findings.js';
 import { Shortened, all, area, badge, breakable, button, link, muted, note, time } from './ui.js';
 import { marked } from './unseen.js';
 
@@ -84,13 +85,20 @@ export const keyName = (key) =>
         marked(key).map((part) => (typeof part === 'string' ? breakable(part, '.') : part)),
     );
 
-/** What stands against a write, and what it would end. @param {Api['Tried']} tried */
-export function verdict(tried) {
+const WHO_CAN_FORCE = 'Only somebody with WRITE can force this, when they save it from their draft or approve it.';
+
+/**
+ * What stands against a write, and what it would end.
+ * @param {Api['Tried']} tried @param {{mayForce?: boolean, isForced?: boolean}} options `mayForce` if the page offers that
+ */
+export function verdict(tried, { mayForce, isForced } = {}) {
     const refusal = tried.denial ?? tried.refusal;
+    const codes = new Map(tried.findings?.map(({ code, message }) => [message, code]));
     return all(
-        refusal?.findings?.map(({ code, message }) => note('bad', `Refused: ${message} [${code}]`)) ??
-            (refusal ? note('bad', Problem.of(refusal).message) : note('good', 'The schema and the limits accept this.')),
-        tried.warnings?.map((text) => note('warn', text)),
+        refusal?.findings?.map((finding) => findingNote('bad', finding)) ??
+            (refusal ? note('bad', Problem.of(refusal).message) : !isForced && note('good', 'The schema and the limits accept this.')),
+        refusal?.findings && !mayForce && muted(WHO_CAN_FORCE),
+        tried.warnings?.map((message) => findingNote('warn', { code: codes.get(message), message })),
         tried.abortedRollouts.map(({ id, author }) =>
             note('warn', 'This aborts ', link(`rollout ${id}`, 'rollout', { id }), ` of ${author}.`),
         ),

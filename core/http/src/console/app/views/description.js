@@ -1,6 +1,7 @@
 // Shows and edits what a schema says of a key. An edit is saved at once, since it changes no value.
 import { h } from '../preact.js';
-import { refresh, send } from '../api.js';
+import { Problem, refresh, send } from '../api.js';
+import { loosely } from '../lists.js';
 import { Dialog, Shortened, area, button, muted, note, row } from '../ui.js';
 
 const CHARS_MAX = 300;
@@ -9,6 +10,7 @@ const CHARS_MAX = 300;
  * @typedef {object} DescriptionEdit
  * @property {string} described a key, or the name of a list
  * @property {string} text
+ * @property {string} [seen] the stored text that the user knows of
  * @property {string} layer whose schema gets it
  * @property {string[]} layers those to choose from
  * @property {string[]} sealedLayers
@@ -34,7 +36,8 @@ export function DescribeButton({ page, ns, name, layer, edit }) {
     const { describableLayers = [], sealedLayers = [], position } = page;
     const present = descriptionOf(page, name);
     const layers = [...new Set([present?.layer ?? layer, ns])].filter((each) => describableLayers.includes(each));
-    const begin = () => edit({ described: name, text: present?.text ?? '', layer: layers[0], layers, sealedLayers, base: position });
+    const begin = () =>
+        edit({ described: name, text: present?.text ?? '', seen: present?.text, layer: layers[0], layers, sealedLayers, base: position });
     return layers.length > 0
         ? button('', begin, { class: 'describe', title: 'Edit the description', 'aria-label': `Describe ${name}` })
         : null;
@@ -43,10 +46,24 @@ export function DescribeButton({ page, ns, name, layer, edit }) {
 /** @param {{edit: DescriptionEdit, isTyped: boolean, onChange: (edit: DescriptionEdit) => void, onClose: () => void}} props */
 export function DescriptionEditor({ edit, isTyped, onChange, onClose }) {
     const { described, text, layer, layers, sealedLayers, base } = edit;
-    async function onSubmit() {
-        const query = { namespaceName: layer, key: described };
-        refresh((await send('Written', 'descriptions/-', { method: 'PUT', query, body: { text }, ifMatch: base })).position);
+    /** @param {string} ifMatch */
+    const put = (ifMatch) =>
+        send('Written', 'descriptions/-', { method: 'PUT', query: { namespaceName: layer, key: described }, body: { text }, ifMatch });
+
+    /** Any change of the schema is a conflict, but only one of this description needs the user. @param {unknown} error */
+    async function retry(error) {
+        if (!Problem.is(error, 'conflict', 'precondition-failed', 'other-epoch')) {
+            throw error;
+        }
+        const { position } = await send('Head', 'head', { query: { sync: true } });
+        const stored = await storedDescription(layer, described, position);
+        if (stored && stored !== edit.seen && stored !== text) {
+            onChange({ ...edit, base: position, seen: stored });
+            throw new Error(`Somebody has changed this description meanwhile, to “${stored}”. Save again to replace it with yours.`);
+        }
+        return put(position);
     }
+    const onSubmit = async () => refresh((await put(base).catch(retry)).position);
     /** @param {string} name */
     const choice = (name) =>
         h(
@@ -70,4 +87,12 @@ export function DescriptionEditor({ edit, isTyped, onChange, onClose }) {
             ? note('warn', `The values of ${layer} are sealed, but descriptions are not encrypted. Write no secret here.`)
             : muted('A description is neither encrypted nor masked. An empty one is removed.'),
     );
+}
+
+/** Returns the description in the key's own rule, if any. @param {string} namespaceName @param {string} key @param {string} atLeast */
+async function storedDescription(namespaceName, key, atLeast) {
+    const { rules } = await send('Schema', 'schemas/-', { query: { namespaceName, atLeast } });
+    const target = Object.hasOwn(rules, key) ? key : Object.keys(rules).find((other) => loosely(other) === loosely(key));
+    const [, quoted, word] = (target && rules[target].match(/(?:^| )description=(?:"((?:[^"\\]|\\.)*)"|(\S+))/)) || [];
+    return quoted?.replace(/\\(.)/g, (_, next) => (next === 'n' ? '\n' : next)) ?? word;
 }

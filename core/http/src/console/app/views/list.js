@@ -1,5 +1,5 @@
 // Edits a list into the draft: its items are changed, added, removed and moved.
-import { h } from '../preact.js';
+import { h, useLayoutEffect, useRef } from '../preact.js';
 import { addToDraft, replacedBy } from '../draft.js';
 import { itemsOf, readList, wholeList } from '../lists.js';
 import { Dialog, button, field, muted, row } from '../ui.js';
@@ -24,8 +24,21 @@ export async function beginListEdit(origin, name, layer) {
 /** @param {{edit: ListEdit, isTyped: boolean, onChange: (edit: ListEdit) => void, onClose: () => void}} props */
 export function ListEditor({ edit, isTyped, onChange, onClose }) {
     const { name, layer, items } = edit;
+    const body = useRef(/** @type {HTMLDivElement | null} */ (null));
+    /** Selects what gets the focus after the next render, since the cards change under it. */
+    const nextFocus = useRef('');
+    useLayoutEffect(() => {
+        /** @type {HTMLElement | null | undefined} */ (nextFocus.current ? body.current?.querySelector(nextFocus.current) : null)?.focus();
+        nextFocus.current = '';
+    }, [items]);
     /** @param {number} at @param {number} removed @param {Field[][]} added */
     const splice = (at, removed, ...added) => onChange({ ...edit, items: [...items.slice(0, at), ...added, ...items.slice(at + removed)] });
+
+    /** @param {string} selector @param {() => void} action */
+    function focusAfter(selector, action) {
+        nextFocus.current = selector;
+        action();
+    }
 
     /** @param {Field} own @param {number} i */
     function input(own, i) {
@@ -35,7 +48,9 @@ export function ListEditor({ edit, isTyped, onChange, onClose }) {
             splice(
                 i,
                 1,
-                items[i].map((each) => (each === own ? { ...own, value, mask: undefined } : each)),
+                items[i].map((each) =>
+                    each === own ? { ...own, value, mask: undefined, isOptional: own.isOptional && own.rest !== '' } : each,
+                ),
             );
         return [
             valueArea(label, own.mask ? '' : own.value, set, {
@@ -47,21 +62,24 @@ export function ListEditor({ edit, isTyped, onChange, onClose }) {
     }
 
     const cards = items.map((item, i) => {
-        /** @param {string} text @param {() => void} action */
-        const control = (text, action, disabled = false) =>
-            button(text, action, { class: 'small', disabled, 'aria-label': `${text} item ${i}` });
+        /** @param {string} text @param {string} focus @param {() => void} action */
+        const control = (text, focus, action, disabled = false) =>
+            button(text, () => focusAfter(focus, action), { class: 'small', disabled, 'aria-label': `${text} item ${i}` });
+        const last = items.length - 1;
         return h(
             'div',
             { class: 'card' },
             item.map((own) => input(own, i)),
             row(
-                control('Move up', () => splice(i - 1, 2, item, items[i - 1]), i === 0),
-                control('Move down', () => splice(i, 2, items[i + 1], item), i === items.length - 1),
-                control('Remove', () => splice(i, 1)),
+                control('Move up', moveButton(i > 1 ? 'up' : 'down', i - 1), () => splice(i - 1, 2, item, items[i - 1]), i === 0),
+                control('Move down', moveButton(i + 1 < last ? 'down' : 'up', i + 1), () => splice(i, 2, items[i + 1], item), i === last),
+                control('Remove', i < last ? `[aria-label="Remove item ${i}"]` : '[name=add]', () => splice(i, 1)),
             ),
         );
     });
-    const blank = (items.at(-1) ?? [{ rest: '' }]).map(({ rest }) => ({ key: '', rest, value: '', isOptional: rest !== '' }));
+    // What is left untouched is not saved.
+    const blank = (items.at(-1) ?? [{ rest: '' }]).map(({ rest }) => ({ key: '', rest, value: '', isOptional: true }));
+    const add = () => focusAfter(`.card:nth-child(${items.length + 1}) textarea`, () => splice(items.length, 0, blank));
     return h(
         Dialog,
         {
@@ -72,15 +90,24 @@ export function ListEditor({ edit, isTyped, onChange, onClose }) {
             onSubmit: () => addToDraft(edit, changesOf(edit)),
         },
         !layer &&
-            field('Name', { required: true, value: name, onInput: (event) => onChange({ ...edit, name: event.currentTarget.value }) }),
-        cards,
-        muted(ENTER_HINT),
-        row(
-            button('Add an item', () => splice(items.length, 0, blank)),
-            muted('For other fields, edit as YAML.'),
+            field('Name', {
+                required: true,
+                pattern: '.*\\S.*',
+                value: name,
+                onInput: (event) => onChange({ ...edit, name: event.currentTarget.value }),
+            }),
+        h(
+            'div',
+            { ref: body },
+            cards,
+            muted(ENTER_HINT),
+            row(button('Add an item', add, { name: 'add' }), muted('For other fields, edit as YAML.')),
         ),
     );
 }
+
+/** @param {'up' | 'down'} direction @param {number} i */
+const moveButton = (direction, i) => `[aria-label="Move ${direction} item ${i}"]`;
 
 /** An empty list is an empty text, as in files. @param {ListEdit} edit */
 function changesOf({ namespace, name, layer, items }) {

@@ -1,10 +1,10 @@
 // What a draft and a proposal both show: the effects of their changes, and the fields for the time and the reason.
-import { h } from '../preact.js';
-import { useApi } from '../api.js';
+import { h, useState } from '../preact.js';
+import { Problem, useApi } from '../api.js';
 import { differences } from '../changes.js';
 import { namespacesOf, replacedBy, unitsOf } from '../draft.js';
 import { TimingFields } from '../timing.js';
-import { all, go, loaded, muted, note, reasonField, some } from '../ui.js';
+import { all, go, loaded, muted, note, reasonField, row, some } from '../ui.js';
 import { hasUnseen } from '../unseen.js';
 import { isHidden, isSealed, keyName, value, verdict } from '../values.js';
 import { rollout, transaction } from '../writes.js';
@@ -16,25 +16,35 @@ const KEYS_MAX = 20;
 
 /**
  * Returns the dry run for now (`tried`), the one that `effects` draws (`shown`), and whether somebody with the right could save it.
+ * If the user has chosen to force the write, `shown` says so, and `saveChanges` does it.
  * @param {Change[]} list @param {Timing} timing @param {(timing: Timing) => void} setTiming
  * @param {{isForOthers: boolean, rowsMax?: number}} options `isForOthers` if somebody else will save it, so that the user's missing grant is no fault
  */
 export function usePreview(list, timing, setTiming, { isForOthers, rowsMax }) {
     const isRollout = timing.mode === 'rollout';
-    const query = { dryRun: true };
-    const tried = useApi('Tried', 'transactions', { query, body: transaction(list) });
     const isTemporary = timing.mode === 'temporary';
-    const timed = useApi('Tried', isTemporary ? 'transactions' : '', { query, body: isTemporary && transaction(list, timing) });
+    const isLater = timing.mode === 'scheduled' && new Date(timing.at) > new Date() && list.some((change) => !change.order);
+    // The choice to force is for these changes and this mode alone.
+    const subject = JSON.stringify([transaction(list).changes, timing.mode]);
+    const [choice, choose] = useState({ subject: '', isOn: false });
+    const isForced = choice.subject === subject && choice.isOn;
+    const force = isForced || undefined;
+    const query = { dryRun: true, force };
+    const tried = useApi('Tried', 'transactions', { query, body: transaction(list) });
+    const isTimed = isTemporary || isLater;
+    const timed = useApi('Tried', isTimed ? 'transactions' : '', { query, body: isTimed && transaction(list, timing) });
     const preview = isTemporary ? timed : tried;
-    const plan = useApi('RolloutStarted', isRollout ? 'rollouts' : '', { query, body: rollout(list, timing) });
+    const plan = useApi('RolloutStarted', isRollout ? 'rollouts' : '', { query, body: isRollout && rollout(list, timing) });
+    const planned = plan.data && 'accepted' in plan.data ? plan.data : undefined;
+    const isBreaking = [preview.data, timed.data, planned].some((data) => data?.refusal?.findings);
     const removesForGood = isTemporary && unitsOf(list).some((unit) => unit.every((change) => change.value === null));
     const movesLater = timing.mode !== 'now' && list.some((change) => change.moves);
     /** @param {Api['Tried']} data */
-    const judged = (data) => verdict(isForOthers ? { ...data, denial: undefined } : data);
+    const judged = (data) => verdict(isForOthers ? { ...data, denial: undefined } : data, { mayForce: !isForOthers, isForced });
     /** @param {Api['Tried']} [data] */
     const passes = (data) => Boolean(data && (isForOthers ? !data.refusal : data.accepted));
     const effects = loaded(preview, (data) => [
-        differences(data.differences, preview.reveal, rowsMax),
+        differences(data.differences, preview.reveal, rowsMax, overwritten(list)),
         unseenInSecrets(list, data),
         (!isRollout || !passes(data)) && judged(data),
     ]);
@@ -51,6 +61,7 @@ export function usePreview(list, timing, setTiming, { isForOthers, rowsMax }) {
             ]),
         timing.mode === 'scheduled' &&
             note('info', 'Above is what it would do now. Nothing ends before it is due, and it is checked again then.'),
+        isLater && passes(tried.data) && loaded(timed, (data) => !passes(data) && judged(data)),
         isTemporary &&
             tried.data?.endedTemporaryValues?.map(({ namespace, key, restores }) =>
                 note(
@@ -61,10 +72,35 @@ export function usePreview(list, timing, setTiming, { isForOthers, rowsMax }) {
             ),
         removesForGood && note('bad', 'A removal cannot be temporary. Take it out of the draft, or save now.'),
         movesLater && note('bad', 'A change of order is for everybody and for good. Take it out of the draft, or save now.'),
+        !isForOthers && (isBreaking || choice.subject === subject) && forceField(isForced, (isOn) => choose({ subject, isOn })),
         reasonField(timing.reason, (typed) => setTiming({ ...timing, reason: typed }), true),
     );
-    const canStart = !isRollout || Boolean(plan.data && 'accepted' in plan.data && passes(plan.data));
-    return { canStart, tried, shown: preview.data, effects, fields, isValid: passes(preview.data) && !removesForGood && !movesLater };
+    const canStart = isRollout ? passes(planned) || (isForOthers && Problem.is(plan.error, 'denied')) : !isLater || passes(timed.data);
+    const isValid = passes(preview.data) && canStart && !removesForGood && !movesLater;
+    return { canStart, tried, shown: preview.data && { ...preview.data, force }, effects, fields, isValid };
+}
+
+/** @param {boolean} checked @param {(isOn: boolean) => void} onChange */
+const forceField = (checked, onChange) =>
+    row(
+        h(
+            'label',
+            null,
+            h('input', { type: 'checkbox', checked, onChange: () => onChange(!checked) }),
+            'Force it, although a check refuses it',
+        ),
+        muted('Its reason in the history then ends in “(forced)”.'),
+    );
+
+/** Returns the remark for a row that overwrites what somebody has changed after the user began. @param {Change[]} list */
+function overwritten(list) {
+    const authors = new Map(
+        list.flatMap(({ namespace, undoes = {} }) => Object.entries(undoes).map(([key, author]) => [`${namespace}\n${key}`, author])),
+    );
+    return (/** @type {string} */ namespace, /** @type {string} */ key) => {
+        const author = authors.get(`${namespace}\n${key}`);
+        return author && note('warn', `Overwrites the change of ${author}`);
+    };
 }
 
 /** Goes to the page that follows that write. @param {import('../save.js').Saved} saved @param {Change[]} list @param {Timing} timing */

@@ -1,21 +1,29 @@
 // Shows what the draft would do, and saves or proposes it.
-import { h, useState } from '../preact.js';
-import { Problem, send } from '../api.js';
-import { draft, draftOf, namespacesOf, setDraft, unitsOf } from '../draft.js';
+import { h, useEffect, useState } from '../preact.js';
+import { Problem, useApi } from '../api.js';
+import { isEmpty } from '../changes.js';
+import { draft, draftToSave, firstPart, namespacesOf, partSize, setDraft, unitsOf } from '../draft.js';
+import { replacedList } from '../lists.js';
 import { propose } from '../proposals/actions.js';
 import { commonPrefix, newId, root } from '../proposals/names.js';
 import { useDraftRights } from '../proposals/rights.js';
 import { wasStored } from '../proposals/state.js';
+import { rebaseDraft } from '../rebase.js';
 import { BLANK_TIMING } from '../timing.js';
-import { Form, address, all, button, go, link, muted, note, row, submit } from '../ui.js';
+import { Form, address, all, button, count, go, link, muted, note, row, some, submit } from '../ui.js';
 import { discardWork, useWork, work } from '../work.js';
-import { saveChanges, withBase } from '../writes.js';
+import { saveChanges } from '../writes.js';
 import { showSaved, usePreview } from './preview.js';
+
+const CHIPS_MAX = 20;
+
+/** @typedef {import('../draft.js').Change} Change */
 
 /** It keeps a proposal's id, so that a second attempt makes no second proposal. @type {import('../timing.js').Timing & {id?: string}} */
 const BLANK_FORM = BLANK_TIMING;
 
-export function Review() {
+/** @param {import('../ui.js').ViewProps} props */
+export function Review({ at }) {
     const list = draft.use();
     return all(
         h('h1', null, 'Draft'),
@@ -31,20 +39,29 @@ export function Review() {
                 ),
             ),
         list.length > 0
-            ? h(Unsaved, { list })
+            ? h(Unsaved, { whole: list, at })
             : h('p', { class: 'empty' }, 'Your draft is empty. Edit a value under Browse, and it appears here.'),
     );
 }
 
-/** @param {{list: import('../draft.js').Change[]}} props */
-function Unsaved({ list }) {
+/** @param {{whole: Change[], at: Record<string, string>}} props with the namespace of the `text` that the user comes from */
+function Unsaved({ whole, at }) {
+    partSize.use();
+    useEffect(() => () => partSize.set(Infinity), []);
+    const list = draftToSave();
     const [timing, setTiming] = useWork(address('draft'), 'the reason and time of the next save', BLANK_FORM);
     const [progress, report] = useState('');
     const namespaces = namespacesOf(list);
     const { mayPropose, mustPropose } = useDraftRights(namespaces);
     const { tried, shown, effects, fields, isValid } = usePreview(list, timing, setTiming, { isForOthers: mustPropose });
     const refusal = tried.data?.refusal;
-    const isOutdated = Problem.is(refusal ? Problem.of(refusal) : tried.error, 'conflict', 'other-epoch');
+    const problem = refusal ? Problem.of(refusal) : tried.error;
+    const isOutdated = Problem.is(problem, 'conflict', 'other-epoch');
+    const limits = useApi('Limits', Problem.is(problem, 'limit-exceeded') ? 'limits' : '').data?.limits;
+    const changesMax = limits?.find(({ limit }) => limit === 'TRANSACTION_CHANGES')?.max ?? Infinity;
+    // A schedule may be meant to bring the present values back.
+    const isIdle =
+        timing.mode !== 'scheduled' && shown && !shown.refusal && shown.differences.every(isEmpty) && shown.abortedRollouts.length === 0;
 
     /** @param {Record<string, string>} given */
     async function onSubmit({ intent }) {
@@ -75,35 +92,48 @@ function Unsaved({ list }) {
     function discard() {
         if (confirm('Discard the whole draft?')) {
             setDraft([]);
+            focusPage();
             setTiming();
         }
     }
 
-    const drops = unitsOf(list).map(([change, ...items]) =>
-        button(`${change.key || 'the order'} ×`, () => setDraft(list.filter((other) => other !== change && !items.includes(other))), {
-            class: 'small',
-            title: change.namespace,
-            'aria-label': `Take ${change.key || 'the order'} of ${change.namespace} out of the draft`,
-        }),
-    );
     return all(
-        row(drops),
+        row(some(unitsOf(whole), CHIPS_MAX, 'change', (units) => units.map(chip))),
+        list !== whole &&
+            note(
+                'info',
+                `This is the first part: ${count(list.length, 'change')}. The other ${whole.length - list.length} stay in the draft.`,
+            ),
+        !isOutdated && list.map(mergeNote),
         list.filter((change) => change.moves).map((change) => note('info', `The keys of ${change.namespace} change their order.`)),
         progress
             ? note('warn', progress)
             : isOutdated
               ? conflict(refusal?.namespace ?? list[0].namespace, Problem.is(tried.error, 'other-epoch'))
-              : effects,
+              : list.length > changesMax
+                ? tooMany(list, changesMax)
+                : [effects, isIdle && note('info', 'There is nothing to save: the values are like this already.')],
+        at.text && refusal && !isOutdated && row(link('Back to the text', 'text', { ns: at.text, format: at.format })),
         h(
             Form,
             { onSubmit },
             fields,
             row(
-                !mustPropose && submit('Save', !isValid),
+                !mustPropose && submit('Save', !isValid || isIdle),
                 mayPropose &&
-                    h('button', { name: 'intent', value: 'propose', class: mustPropose ? 'primary' : '', disabled: !isValid }, 'Propose'),
+                    h(
+                        'button',
+                        {
+                            name: 'intent',
+                            value: 'propose',
+                            class: mustPropose ? 'primary' : '',
+                            disabled: !isValid || isIdle || shown?.force,
+                        },
+                        'Propose',
+                    ),
                 button('Discard the draft', discard),
             ),
+            mayPropose && shown?.force && muted('A proposal cannot be forced.'),
             mayPropose &&
                 muted(mustPropose ? 'Nothing changes until somebody else approves it.' : 'You have WRITE, so you need nobody’s approval.'),
             root &&
@@ -114,18 +144,63 @@ function Unsaved({ list }) {
     );
 }
 
+/** For a button that removes itself, which would leave the keyboard at the top of the document. */
+const focusPage = () => document.querySelector('main')?.focus({ preventScroll: true });
+
+/** @param {Change[]} unit */
+function chip(unit) {
+    const [{ key, namespace }] = unit;
+    function drop() {
+        setDraft(draft.value.filter((change) => !unit.includes(change)));
+        focusPage();
+    }
+    return button(`${key || 'the order'} ×`, drop, {
+        class: 'small',
+        title: namespace,
+        'aria-label': `Take ${key || 'the order'} of ${namespace} out of the draft`,
+    });
+}
+
+/** @param {Change[]} list @param {number} max */
+function tooMany(list, max) {
+    function split() {
+        partSize.set(max);
+        focusPage();
+    }
+    return note(
+        'bad',
+        `One save takes at most ${count(max, 'change')}, and this draft has ${list.length.toLocaleString('en')}, counting each item of a list. `,
+        firstPart(list, max).length > 0
+            ? ['You can save it in parts, which applications get one after the other.', row(button('Review the first part', split))]
+            : 'A list is saved whole, so shorten it, or ask an administrator to raise the limit.',
+    );
+}
+
+/** Says if a list or an order could not be merged with the changes of others. @param {Change} change */
+function mergeNote(change) {
+    const list = replacedList(change);
+    const subject = change.order ? 'the order of keys' : list && `the list ${list}`;
+    const authors = [...new Set(Object.values(change.undoes ?? {}))].join(' and ');
+    if (change.isUnmerged) {
+        return note(
+            'warn',
+            `The history does not tell what others did to ${subject} in ${change.namespace}. Your draft may undo it: check each row.`,
+        );
+    }
+    return (
+        subject &&
+        authors &&
+        note('warn', `You and ${authors} changed the same part of ${subject} in ${change.namespace}. Your draft undoes their change there.`)
+    );
+}
+
 /** @param {string} ns @param {boolean} isRestored */
 function conflict(ns, isRestored) {
-    const rebase = async () => {
-        const { position } = await send('Head', 'head');
-        setDraft(withBase(draft.value, position));
-    };
+    const onSubmit = () => rebaseDraft().then(focusPage);
     return note(
         'warn',
         isRestored ? 'The cluster was restored or continued from a backup' : `${ns} was changed`,
         ' after you began. Nothing is overwritten, and your draft is kept.',
-        draftOf(ns).some((change) => change.mask) &&
-            ' It has secrets as they were then. If one of them has changed, take it out of the draft with its list, and edit that again.',
-        h(Form, { onSubmit: rebase }, row(submit('Compare my draft with the new values'), link('See what changed', 'history', { ns }))),
+        h(Form, { onSubmit }, row(submit('Compare my draft with the new values'), link('See what changed', 'history', { ns }))),
     );
 }

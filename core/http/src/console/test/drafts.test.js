@@ -1,0 +1,245 @@
+// A draft changes only what its author changed, and its page offers only what can work.
+import assert from 'node:assert/strict';
+import { generateKeyPairSync } from 'node:crypto';
+import { after, afterEach, before, beforeEach, describe, test } from 'node:test';
+import { Cluster } from './cluster.js';
+import { Person, startBrowser } from './person.js';
+
+const COMPARE = 'Compare my draft with the new values';
+const cluster = new Cluster({ proposals: 'proposals' });
+let browser;
+let bob;
+
+const store = (namespace, values) => cluster.api(`PUT namespaces/${namespace}`, { values });
+const stored = async (namespace) => (await cluster.api(`GET namespaces/${namespace}`)).values;
+const hosts = (...items) => Object.fromEntries(items.map((item, i) => [`hosts[${i}]`, item]));
+const keys = (names) => Object.fromEntries([...names].map((name) => [name, '1']));
+const field = (label) => bob.page.getByRole('textbox', { name: label, exact: true });
+const hasFocus = (locator) => locator.and(bob.page.locator(':focus')).waitFor();
+
+async function editText(ns, edited) {
+    await bob.open(`text?ns=${ns}&format=properties`);
+    await bob.fill('Its own values', edited(await bob.page.locator('textarea').inputValue()));
+    await bob.click('Add to the draft');
+    await bob.sees('Discard the draft');
+}
+
+async function save() {
+    await bob.save();
+    await bob.sees('Saved as');
+}
+
+describe('drafts', { timeout: 900_000 }, () => {
+    before(async () => {
+        await cluster.start(1);
+        browser = await startBrowser();
+        await cluster.confab('access grant user:bob --everything ADMIN');
+    });
+
+    beforeEach(async () => {
+        bob = await Person.at(browser, `${cluster.url}#token=${await cluster.provider.token('bob')}`);
+    });
+
+    afterEach(async () => {
+        await bob.page.close();
+        assert.deepEqual(bob.errors, []);
+    });
+
+    after(() => Promise.all([browser?.close(), cluster.stop()]));
+
+    test('keeps the item that a colleague has appended, and says whose value it overwrites', async () => {
+        await store('both', { ...hosts('a', 'b'), size: '1' });
+        await bob.open('browse?ns=both');
+        await bob.click('Edit hosts');
+        await field('hosts[0]').fill('x');
+        await bob.click('Add to the draft');
+        await bob.edit('size', '2');
+        await store('both', { ...hosts('a', 'b', 'c'), size: '3' });
+        await bob.click(COMPARE);
+        await bob.sees('accept this');
+        const text = await bob.text();
+        await save();
+        assert.deepEqual(await stored('both'), { ...hosts('x', 'b', 'c'), size: '2' });
+        assert.match(text, /size\s+Overwrites the change of user:root/);
+        assert.equal(text.match(/user:root/g).length, 1);
+    });
+
+    test('keeps a secret that was rotated behind its mask, and names who changed the same item', async () => {
+        await store('secret', { 'db[0].host': 'one', 'db[0].password': 'hunter2', 'db[1].host': 'two' });
+        await editText('secret', (text) => text.replace('one', 'mine').replace('two', 'also-mine'));
+        await store('secret', { 'db[0].host': 'one', 'db[0].password': 'rotated', 'db[1].host': 'hers' });
+        await bob.click(COMPARE);
+        await bob.sees(/db\[1].hostOverwrites the change of user:root/, 'changed the same part of the list db');
+        assert.doesNotMatch(await bob.text(), /rotated|hunter2/);
+        await bob.inspect('merged');
+        await save();
+        assert.deepEqual(await stored('secret'), { 'db[0].host': 'mine', 'db[0].password': 'rotated', 'db[1].host': 'also-mine' });
+    });
+
+    test('merges two changes of an order', async () => {
+        await store('order', keys('edcba'));
+        await editText('order', (text) => text.replace(/^(b.*\n)(a.*\n)/m, '$2$1'));
+        await store('order', keys('dexcba'));
+        await bob.click(COMPARE);
+        await save();
+        assert.equal((await cluster.keys('order')).join(''), 'dexcab');
+    });
+
+    test('merges a list that was copied', async () => {
+        await store('from', hosts('x', 'b'));
+        await store('to', hosts('a', 'b'));
+        await bob.open('compare?from=from&to=to');
+        await bob.click('Choose all', 'Copy the chosen keys into the draft', 'Review 1 change');
+        await store('to', hosts('a', 'b', 'c'));
+        await bob.click(COMPARE);
+        await save();
+        assert.deepEqual(await stored('to'), hosts('x', 'b', 'c'));
+    });
+
+    test('merges a sealed list, but moves no sealed item', async () => {
+        const publicKey = Buffer.from(generateKeyPairSync('x25519').publicKey.export({ format: 'jwk' }).x, 'base64url').toString('base64');
+        await cluster.api('PUT sealing/vault', { publicKey });
+        await store('vault', hosts('a', 'b'));
+        await bob.open('browse?ns=vault');
+        await bob.click('Edit hosts');
+        await field('hosts[0]').fill('x');
+        await bob.click('Add to the draft', 'Review and save');
+        await cluster.api('PUT keys/vault/hosts%5B2%5D', 'c');
+        const hers = await stored('vault');
+        await bob.click(COMPARE);
+        await save();
+        assert.deepEqual({ ...(await stored('vault')), 'hosts[0]': hers['hosts[0]'] }, hers);
+
+        await bob.open('browse?ns=vault');
+        await bob.click('Edit hosts', 'Remove item 2', 'Add to the draft', 'Review and save');
+        await cluster.api('PUT keys/vault/hosts%5B3%5D', 'd');
+        await bob.click(COMPARE);
+        await bob.sees(/hosts\[3]Overwrites the change of user:root/);
+    });
+
+    test('saves a description after another was saved, and asks before it replaces a new one', async () => {
+        await store('described', { a: '1', b: '2' });
+        await bob.open('browse?ns=described');
+        for (const [key, text] of [
+            ['b', 'First'],
+            ['a', 'Second'],
+        ]) {
+            await bob.click('Describe a');
+            await bob.fill('Description', text);
+            await cluster.api(`PUT descriptions/described?key=${key}`, { text: 'Her "own" words' });
+            await bob.click('Save the description');
+            if (key === 'a') {
+                await bob.sees('meanwhile, to “Her "own" words”');
+                await bob.click('Save the description');
+            }
+            await bob.page.locator('dialog').waitFor({ state: 'detached' });
+            await bob.page.locator('.description', { hasText: text }).waitFor();
+        }
+        assert.match((await cluster.api('GET schemas/described')).rules.b, /Her/);
+    });
+
+    test('focuses a new item, drops it if untouched, and saves no draft without a difference', async () => {
+        await store('idle', hosts('a'));
+        await bob.open('browse?ns=idle');
+        await bob.click('Edit hosts', 'Add an item');
+        await hasFocus(field('hosts[1]'));
+        await bob.click('Move up item 1');
+        await hasFocus(bob.control('Move down item 0'));
+        await bob.inspect('new-item');
+        await bob.click('Add to the draft', 'Review and save');
+        await bob.sees('There is nothing to save');
+        assert.ok(await bob.control('Save').isDisabled());
+    });
+
+    test('saves a draft in parts if it exceeds the limit', async () => {
+        await store('large', { a: '1' });
+        await store('many', { a: '1', ...keys(Array.from({ length: 1201 }, (_, i) => `k${1000 + i}`)) });
+        await bob.open('compare?from=many&to=large');
+        await bob.click('Choose all', 'Copy the chosen keys into the draft');
+        await bob.sees(/Review 1,20\d changes/);
+        await bob.open('draft');
+        await bob.sees('at most 1,024 changes, and this draft has 1,201');
+        assert.equal(await bob.page.getByRole('button', { name: /^Take / }).count(), 20);
+        await bob.inspect('large-draft');
+        await bob.click('Review the first part');
+        await save();
+        await bob.open('draft');
+        await bob.click(COMPARE);
+        await save();
+        assert.equal(Object.keys(await stored('large')).length, 1202);
+    });
+
+    for (const [i, mode] of ['Now', 'For a time', 'At a time', 'As a rollout'].entries()) {
+        test(`shows a refusal with its advice, and forces it: ${mode}`, async () => {
+            await store(`forced${i}`, { 'flags.login': 'true' });
+            await editText(`forced${i}`, (text) => text.replace('true', 'flase'));
+            await bob.page.getByLabel(mode, { exact: true }).check();
+            if (mode === 'At a time') {
+                await bob.fill('In your time zone', new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 16));
+            } else if (mode === 'As a rollout') {
+                await bob.page.getByLabel('To a share of requests').check();
+                await bob.fill('Steps', '50%');
+            }
+            await bob.sees('[flag-type]Correct the value');
+            assert.ok(await bob.control('Save').isDisabled());
+            if (mode === 'Now') {
+                await bob.inspect('refused');
+            }
+            await bob.page.getByLabel('Force it').check();
+            if (mode === 'As a rollout') {
+                await bob.fill('Steps', 'some');
+                await bob.sees('Try again');
+                assert.ok(await bob.control('Save').isDisabled());
+                await bob.fill('Steps', '50%');
+            }
+            await bob.save(`OPS-${i}`);
+            await bob.page.waitForURL((url) => !url.hash.startsWith('#/draft'));
+            const path = { 'At a time': 'pending', 'As a rollout': 'rollouts' }[mode] ?? `history/forced${i}`;
+            assert.match(await cluster.answer(`GET ${path}`), new RegExp(`OPS-${i} \\(forced\\)`));
+        });
+    }
+
+    test('forces an approval', async () => {
+        await store('asked', { 'flags.login': 'true' });
+        const proposal = { format: 1, namespaces: { asked: { values: { 'flags.login': 'flase' } } } };
+        await cluster.api('PUT keys/proposals/asked/proposal-0123456789abcdef-secret?expiresAfter=1h&because=OPS-9', proposal);
+        await bob.open('proposal?prefix=asked&id=0123456789abcdef');
+        await bob.page.getByLabel('Force it').check();
+        await bob.click('Approve and save');
+        await bob.sees('Saved as');
+        assert.match((await cluster.api('GET history/asked')).commits[0].reason, /OPS-9 \(forced\)$/);
+    });
+
+    test('edits, saves and undoes by keyboard alone', async () => {
+        const { keyboard } = bob.page;
+        /** Tabs forward within the page, and fails if the focus was lost before. */
+        async function tabTo(target) {
+            await target.and(bob.page.locator(':enabled, a')).waitFor();
+            assert.ok(await bob.page.evaluate(() => document.activeElement.closest('main')), `the focus is lost before ${target}`);
+            for (let tabs = 0; !(await target.evaluate((control) => control.matches(':focus'))); tabs++) {
+                assert.ok(tabs < 80, `Tab does not reach ${target}`);
+                await keyboard.press('Tab');
+            }
+        }
+        async function press(...names) {
+            for (const name of names) {
+                await tabTo(bob.control(name));
+                await keyboard.press('Enter');
+            }
+        }
+        await store('typed', hosts('a'));
+        await bob.open('browse?ns=typed');
+        await press('Edit hosts', 'Add an item');
+        await hasFocus(field('hosts[1]'));
+        await keyboard.type('b\n');
+        await press('Review and save');
+        await bob.sees('accept this');
+        await tabTo(field('Reason'));
+        await keyboard.type('by keyboard\n');
+        await bob.sees('Saved as');
+        assert.deepEqual(await stored('typed'), hosts('a', 'b'));
+        await press('Back to typed', 'History', 'Undo this commit', 'Undo');
+        await bob.sees('Saved as');
+        assert.deepEqual(await stored('typed'), hosts('a'));
+    });
+});
