@@ -488,7 +488,8 @@ paths:
     get:
       operationId: listPending
       summary: The temporary values and scheduled changes all of whose namespaces the caller may read.
-      parameters: [{name: after, in: query, schema: {type: string}, description: The next of the previous page. The order holds only within a page.}, {$ref: '#/components/parameters/pageBytes'},
+      parameters: [{name: details, in: query, schema: {type: boolean}, description: 'Adds the details of scheduled changes, and the readable part of those that also change other namespaces.'},
+                   {name: after, in: query, schema: {type: string}, description: The next of the previous page. The order holds only within a page.}, {$ref: '#/components/parameters/pageBytes'},
                    {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/PendingList'}}},
@@ -554,6 +555,16 @@ paths:
       parameters: [{$ref: '#/components/parameters/wait'}]
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Rollout'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/rollouts/{id}/differences:
+    parameters: [{$ref: '#/components/parameters/id'}, {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: getRolloutDifferences
+      summary: The stable values against the candidates, in the namespaces that the caller may read. After the end they come from the history.
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/RolloutDifferences'}}},
           headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
   /v1/rollouts/{id}/evidence:
@@ -1310,7 +1321,14 @@ components:
       namespace: {type: string}, key: {type: string}, restores: {type: string, description: The value that comes back.},
       sealed: {$ref: '#/components/schemas/Sealed'}}}
     Scheduled: {allOf: [{$ref: '#/components/schemas/Pending'}], type: object, unevaluatedProperties: false, required: [changes], properties: {
-      changes: {$ref: '#/components/schemas/Texts', description: For people.}}}
+      changes: {$ref: '#/components/schemas/Texts', description: For people.},
+      details: {type: object, additionalProperties: false, required: [writes], properties: {
+        partial: {type: boolean, description: It also changes namespaces that the caller may not read.},
+        dropReason: {type: string, description: 'Why it will be dropped if nobody writes before. Only the next 200 pending changes are tried, without quotas and without partial ones.'},
+        writes: {type: array, items: {type: object, additionalProperties: false, required: [namespace, key], properties: {
+          namespace: {type: string}, key: {type: string}, value: {type: string, description: Missing if it is removed.}, expiresAfterMillis: {type: integer}}}}}}}}
+    RolloutDifferences: {type: object, additionalProperties: false, required: [differences], properties: {
+      differences: {type: array, items: {$ref: '#/components/schemas/Difference'}}}}
     Rollouts: {type: object, additionalProperties: false, required: [rollouts], properties: {
       next: {type: string},
       aborted: {type: array, items: {$ref: '#/components/schemas/AbortedCandidates'}},

@@ -22,7 +22,7 @@ import java.util.function.Function;
  * removal proves who approved.
  */
 final class ApprovalOperation {
-    /** Begins the reason of the removal. The console's {@code views/proposal.js} recognizes it. */
+    /** Begins the reason of the removal. The console's {@code views/proposal-end.js} recognizes it. */
     private static final String APPROVED = "Approved for the node to write";
 
     private final Call call;

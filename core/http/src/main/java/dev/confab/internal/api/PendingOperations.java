@@ -10,14 +10,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Lists and cancels temporary values and scheduled changes. One counts as unknown unless the caller may read all its namespaces. */
+/** Lists and cancels temporary values and scheduled changes. One counts as unknown unless the caller may read all its namespaces, except in the list with {@code details}. */
 final class PendingOperations {
     private PendingOperations() {}
 
     static PendingList list(Call call) {
-        IdPage<PendingView> page = IdPage.of(
-                call, readable(call).map(pending -> view(call, pending)).toList(), PendingView::id);
+        List<PendingView> all = call.query().is("details")
+                ? withDetails(call)
+                : readable(call).map(pending -> view(call, pending)).toList();
+        IdPage<PendingView> page = IdPage.of(call, all, PendingView::id);
         return new PendingList(page.items(), page.next());
+    }
+
+    private static List<PendingView> withDetails(Call call) {
+        List<Pending> visible = ScheduleIndex.pending(call.state()).stream()
+                .filter(pending -> isReadable(call, pending) || ScheduleViews.isPartlyReadable(call, pending))
+                .toList();
+        ScheduleViews schedules = new ScheduleViews(call, visible);
+        return visible.stream()
+                .map(pending -> pending instanceof Pending.Scheduled one ? schedules.view(one) : view(call, pending))
+                .toList();
     }
 
     static Record cancel(Call call) {
@@ -39,10 +51,13 @@ final class PendingOperations {
     }
 
     private static Stream<Pending> readable(Call call) {
-        return ScheduleIndex.pending(call.state()).stream()
-                .filter(pending -> pending.namespaces().isEmpty()
-                        ? call.mayRead(Grant.EVERYTHING)
-                        : pending.namespaces().stream().allMatch(call::mayRead));
+        return ScheduleIndex.pending(call.state()).stream().filter(pending -> isReadable(call, pending));
+    }
+
+    private static boolean isReadable(Call call, Pending pending) {
+        return pending.namespaces().isEmpty()
+                ? call.mayRead(Grant.EVERYTHING)
+                : pending.namespaces().stream().allMatch(call::mayRead);
     }
 
     static PendingView view(Call call, Pending pending) {
@@ -60,6 +75,7 @@ final class PendingOperations {
                 expiry.flatMap(Pending.Expiry::beneath),
                 expiry.filter(one -> call.state().seals().covers(one.namespace()))
                         .isPresent(),
-                pending instanceof Pending.Scheduled scheduled ? Optional.of(scheduled.changes()) : Optional.empty());
+                pending instanceof Pending.Scheduled scheduled ? Optional.of(scheduled.changes()) : Optional.empty(),
+                Optional.empty());
     }
 }

@@ -12,6 +12,7 @@ import dev.confab.internal.api.message.RolloutMessages.CandidatesBody;
 import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutBody;
 import dev.confab.internal.api.message.RolloutMessages.RolloutClient;
+import dev.confab.internal.api.message.RolloutMessages.RolloutDifferences;
 import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
@@ -113,6 +114,17 @@ final class RolloutOperations {
                 return List.of(SystemNamespaces.ROLLOUTS);
             }
         };
+    }
+
+    /** Also after its end, and for whoever finds it in the list. */
+    static Record differences(Call call) {
+        RolloutStatus rollout = call.confab().rollout(named(call).id()).status();
+        if (!call.maySee(rollout)) {
+            throw denied(call, rollout.id());
+        }
+        return rollout.phase().isOpen()
+                ? new RolloutDifferences(view(call, rollout).differences())
+                : EndedRollouts.differences(call, rollout);
     }
 
     static Record evidence(Call call) {
@@ -267,18 +279,26 @@ final class RolloutOperations {
         return write.answer(outcome.join());
     }
 
-    /** Ids are easy to guess, so a denial does not name the namespace. */
     private static RolloutRecord readable(Call call) {
-        String id = call.query().part("id");
-        RolloutRecord rollout = Rollouts.find(call.state(), id)
-                .orElseThrow(() -> new Problem(Problem.Type.NOT_FOUND, RolloutCommands.unknown(id)));
+        RolloutRecord rollout = named(call);
         if (!rollout.namespaces().stream().allMatch(call::mayRead)) {
-            throw new Problem(
-                    Problem.Type.DENIED,
-                    call.caller().principals().get(0) + " needs READ on all namespaces of the rollout " + id
-                            + ", but lacks it on one");
+            throw denied(call, rollout.id());
         }
         return rollout;
+    }
+
+    private static RolloutRecord named(Call call) {
+        String id = call.query().part("id");
+        return Rollouts.find(call.state(), id)
+                .orElseThrow(() -> new Problem(Problem.Type.NOT_FOUND, RolloutCommands.unknown(id)));
+    }
+
+    /** Ids are easy to guess, so a denial does not name the namespace. */
+    private static Problem denied(Call call, String id) {
+        return new Problem(
+                Problem.Type.DENIED,
+                call.caller().principals().get(0) + " needs READ on all namespaces of the rollout " + id
+                        + ", but lacks it on one");
     }
 
     /** The candidates are compared as they are stored. The reason to leave out a node may name any of its namespaces. */

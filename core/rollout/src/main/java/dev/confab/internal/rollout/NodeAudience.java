@@ -7,7 +7,9 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.rollout.Audience;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -60,8 +62,15 @@ public final class NodeAudience {
                     ? "it is not among the " + rollout.plan().audience()
                     : node.nodeMetadata().isApplication() ? "it runs no application" : "it is a command";
         }
-        return (access.isEnforced() ? "it lacks " + access.right() + ", or " : "")
-                + (access.needsKey() ? "it lacks " + access.key() + ", or " : "")
-                + "no step has included it yet; readers come first, voters come last, and only a minority of them";
+        // Only the leader knows the certificates and keys of other nodes.
+        List<String> needed = new ArrayList<>();
+        if (access.isEnforced()) {
+            needed.add(access.right());
+        }
+        if (access.needsKey()) {
+            needed.add(access.key());
+        }
+        return "no step has included it yet; readers come first, voters come last, and only a minority of them"
+                + (needed.isEmpty() ? "" : "; steps choose among the nodes with " + String.join(" and ", needed));
     }
 }

@@ -62,12 +62,17 @@ public final class ScheduledKeys {
 
     /** Returns the text that an edit of that state writes; empty for a removal. The index keeps no values. */
     public static Optional<String> valueOf(State state, Edit edit) {
-        return state.namespace(SystemNamespaces.SCHEDULED).get(edit.schedule().id()).stream()
-                .flatMap(text -> PendingText.operations(text.value()).stream())
+        return operations(state, edit.schedule().id()).stream()
                 .filter(each ->
                         each.namespace().equals(edit.namespace()) && each.key().equals(edit.key()))
                 .flatMap(each -> Stream.ofNullable(each.newValue()))
                 .findFirst();
+    }
+
+    /** Returns what the scheduled change of that id does, with its values; nothing if that state lacks it. */
+    public static List<Operation> operations(State state, String id) {
+        String text = state.namespace(SystemNamespaces.SCHEDULED).value(id);
+        return text == null ? List.of() : PendingText.operations(text);
     }
 
     /** Returns the scheduled changes that name a key of that namespace. */

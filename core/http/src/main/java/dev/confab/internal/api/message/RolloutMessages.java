@@ -36,6 +36,8 @@ public interface RolloutMessages {
 
     record RolloutList(List<RolloutView> rollouts, Optional<List<AbortedCandidates>> aborted, Optional<String> next) {}
 
+    record RolloutDifferences(List<DifferenceView> differences) {}
+
     /** What an aborted rollout tried in one namespace. */
     record AbortedCandidates(String rollout, String namespace, List<String> digests) {}
 

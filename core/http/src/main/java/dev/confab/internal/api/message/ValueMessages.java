@@ -105,7 +105,20 @@ public interface ValueMessages {
             Optional<String> key,
             Optional<String> restores,
             @Json.Flag boolean sealed,
-            Optional<List<String>> changes) {}
+            Optional<List<String>> changes,
+            Optional<ScheduleDetails> details) {}
+
+    /**
+     * What a scheduled change is to write, as far as the caller may read it.
+     *
+     * @param partial whether it also changes namespaces that the caller may not read
+     * @param dropReason why the voters will drop it if nobody writes before
+     */
+    record ScheduleDetails(
+            List<ScheduledWrite> writes, @Json.Flag boolean partial, Optional<String> dropReason) {}
+
+    /** A removal has no value. */
+    record ScheduledWrite(String namespace, String key, Optional<String> value, Optional<Long> expiresAfterMillis) {}
 
     record SearchBody(
             String text,
