@@ -391,6 +391,19 @@ paths:
                    {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/withRollouts'}]
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/Rollback'}}}}
       responses: {'200': {$ref: '#/components/responses/Written'}, default: {$ref: '#/components/responses/Problem'}}
+  /v1/schedule-history:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: getScheduleHistory
+      summary: The commits that made or ended scheduled changes, newest first, with the keys that the caller may read.
+      parameters: [{name: of, in: query, schema: {type: string}, description: Only this namespace.},
+                   {name: key, in: query, schema: {type: string}, description: Only this key.},
+                   {name: since, in: query, schema: {$ref: '#/components/schemas/Revision'}, description: Only commits after this one.},
+                   {$ref: '#/components/parameters/last'}, {$ref: '#/components/parameters/upTo'}, {$ref: '#/components/parameters/pageBytes'}]
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/ScheduleHistory'}}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/shared-commits/{namespace}:
     parameters: [{$ref: '#/components/parameters/namespace'}, {$ref: '#/components/parameters/namespaceName'},
                  {$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
@@ -1174,6 +1187,14 @@ components:
       rules: {$ref: '#/components/schemas/NewValues', description: By target.}}}
     NewDescription: {type: object, additionalProperties: false, required: [text], properties: {
       text: {type: string, description: 'Empty to remove it. Never encrypted or masked.'}}}
+    ScheduleHistory: {type: object, additionalProperties: false, required: [commits], properties: {
+      next: {$ref: '#/components/schemas/Revision', description: The upTo of the next page; this one may be empty though.},
+      commits: {type: array, items: {allOf: [{$ref: '#/components/schemas/Commit'}], type: object, unevaluatedProperties: false, required: [schedules], properties: {
+        schedules: {type: array, items: {type: object, additionalProperties: false, required: [id, event, due, author, reason, changes], properties: {
+          id: {type: string}, event: {enum: [scheduled, applied, cancelled, dropped]}, due: {$ref: '#/components/schemas/Time'},
+          author: {type: string, description: Who made the schedule.}, reason: {type: string, description: The one that its author gave.},
+          changes: {type: array, items: {type: object, additionalProperties: false, required: [namespace, key], properties: {
+            namespace: {type: string}, key: {type: string}, after: {type: string, description: Missing for a removal. A placeholder under a seal.}}}}}}}}}}}}
     SharedCommits: {type: object, additionalProperties: false, required: [commits], properties: {
       more: {type: boolean, description: Only the last 200 commits of the namespace were looked at.},
       commits: {type: array, items: {type: object, additionalProperties: false, required: [revision, namespaces, unreadable], properties: {
@@ -1303,6 +1324,7 @@ components:
       holes: {$ref: '#/components/schemas/Holes'}, begins: {$ref: '#/components/schemas/Beginning'},
       newestDropped: {$ref: '#/components/schemas/Revision', description: The newest commit within this page that a node without a disk has dropped because of history.commits.},
       commits: {type: array, items: {allOf: [{$ref: '#/components/schemas/Commit'}], type: object, unevaluatedProperties: false, required: [node, changes], properties: {
+        cannotUndo: {type: boolean, description: 'It also changed namespaces that the caller may not read, or the values from before it are gone.'},
         movesByNamespace: {type: object, additionalProperties: {$ref: '#/components/schemas/Moves'}},
         node: {type: string},
         changes: {type: array, items: {allOf: [{$ref: '#/components/schemas/Change'}], type: object, unevaluatedProperties: false, required: [what, namespace], properties: {

@@ -84,6 +84,7 @@ final class Routes {
             Route.tagged("/v1/history/{namespace}", "key last upTo pageBytes", BLOCKING, HistoryOperations::history),
             Route.tagged("/v1/differences/{namespace}", "from to with", BLOCKING, HistoryOperations::difference),
             Route.json("POST /v1/rollbacks/{namespace}", "dryRun withRollouts", WITH_BODY, RollbackOperation::rollback),
+            Route.json("GET /v1/schedule-history", "of key since last upTo pageBytes", BLOCKING, ScheduleHistory::page),
             Route.json("GET /v1/shared-commits/{namespace}", "since key", BLOCKING, CommitOperations::shared),
             Route.json(
                     "POST /v1/reverts/{namespace}", "dryRun revision withRollouts", BLOCKING, CommitOperations::revert),

@@ -56,6 +56,7 @@ final class HiddenTextsTest {
             "GET sealing?pending=true",
             "GET namespaces?contents=true",
             "GET history/NS",
+            "GET schedule-history",
             "GET differences/NS?from=1",
             "GET rollouts",
             "POST searches {'text':'o'}",

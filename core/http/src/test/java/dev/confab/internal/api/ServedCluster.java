@@ -139,6 +139,7 @@ final class ServedCluster implements AutoCloseable {
                 GET origins/NS?without=global&without=prod
                 GET changes/NS?prefix=a&key=a
                 GET history?last=50
+                GET schedule-history?of=NS&key=a&since=1&last=5
                 GET history/NS?key=a&last=2&upTo=999999
                 GET differences/NS?from=good
                 GET differences/NS?with=prod/other
