@@ -6,12 +6,26 @@ export const AUDIENCES = { nodes: 'Node by node', requests: 'To a share of reque
 
 export const MODES = { now: 'Now', temporary: 'For a time', scheduled: 'At a time', rollout: 'As a rollout' };
 
-export const BLANK_TIMING = { mode: 'now', duration: '30m', at: '', steps: '1, 50%', observe: '5m', audience: 'nodes', reason: '' };
+/** Requests cannot be counted like nodes. @type {Record<string, string>} */
+const DEFAULT_STEPS = { nodes: '1, 50%', requests: '10%, 50%' };
+
+export const BLANK_TIMING = {
+    mode: 'now',
+    duration: '30m',
+    at: '',
+    steps: DEFAULT_STEPS.nodes,
+    observe: '5m',
+    audience: 'nodes',
+    reason: '',
+};
 
 /** @typedef {typeof BLANK_TIMING} Timing */
 
 /** @param {{timing: Timing, setTiming: (timing: Timing) => void}} props */
 export function TimingFields({ timing, setTiming }) {
+    /** Steps that nobody has edited follow the audience. @param {Timing} next */
+    const choose = (next) =>
+        setTiming(timing.steps === DEFAULT_STEPS[timing.audience] ? { ...next, steps: DEFAULT_STEPS[next.audience] } : next);
     /** @param {keyof Timing} name @param {Record<string, string>} choices */
     const choice = (name, choices) =>
         row(
@@ -19,7 +33,7 @@ export function TimingFields({ timing, setTiming }) {
                 h(
                     'label',
                     null,
-                    h('input', { type: 'radio', name, checked: timing[name] === id, onChange: () => setTiming({ ...timing, [name]: id }) }),
+                    h('input', { type: 'radio', name, checked: timing[name] === id, onChange: () => choose({ ...timing, [name]: id }) }),
                     title,
                 ),
             ),

@@ -42,16 +42,21 @@ export const field = (label, input) => h('label', { class: 'field' }, label, h('
 /** @param {string} label @param {import('preact').TextareaHTMLAttributes<HTMLTextAreaElement>} input */
 export const area = (label, input) => h('label', { class: 'field' }, label, h('textarea', { spellcheck: false, ...input }));
 
+/** For a field that refuses a text of only spaces. */
+export const NOT_BLANK = { pattern: '.*\\S.*', title: 'More than spaces' };
+
 /** @param {string} value @param {(value: string) => void} onChange */
 export const reasonField = (value, onChange, required = false) =>
-    field('Reason', { value, required, onInput: (event) => onChange(event.currentTarget.value) });
+    field('Reason', { value, required, ...NOT_BLANK, onInput: (event) => onChange(event.currentTarget.value) });
 
 /** @param {number} number @param {string} noun */
 export const count = (number, noun) => `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
 
+/** In the user's time zone. @param {string} instant @param {'short' | 'medium'} timeStyle */
+export const timeText = (instant, timeStyle = 'short') => new Date(instant).toLocaleString([], { dateStyle: 'medium', timeStyle });
+
 /** @param {string} instant @param {'short' | 'medium'} timeStyle */
-export const time = (instant, timeStyle = 'short') =>
-    h('time', { dateTime: instant, title: instant }, new Date(instant).toLocaleString([], { dateStyle: 'medium', timeStyle }));
+export const time = (instant, timeStyle = 'short') => h('time', { dateTime: instant, title: instant }, timeText(instant, timeStyle));
 
 /** @param {Api['Authorship']} made */
 export const authorship = (made) =>
@@ -80,7 +85,10 @@ export function Shortened({ total, first, noun, show }) {
 export const some = (items, first, noun, show) =>
     h(Shortened, { total: items.length, first, noun, show: (shown) => show(items.slice(0, shown)) });
 
-/** The last cell of a short row spans the rest. On a phone each row becomes a card. @param {string[]} titles @param {Children[][]} rows @param {string} ifEmpty */
+/**
+ * The last cell of a short row spans the rest. On a phone each row becomes a card. A cell with a key keeps its state if its row moves.
+ * @param {string[]} titles @param {Children[][]} rows @param {string} ifEmpty
+ */
 export function table(titles, rows, ifEmpty = '') {
     if (rows.length === 0) {
         return h('p', { class: 'empty' }, ifEmpty);
@@ -88,7 +96,7 @@ export function table(titles, rows, ifEmpty = '') {
     const body = rows.map((cells) =>
         h(
             'tr',
-            null,
+            { key: cells.map((cell) => /** @type {{key?: string} | undefined} */ (cell)?.key).find(Boolean) },
             cells.map((cell, i) => {
                 const colSpan = i === cells.length - 1 ? titles.length - i : 1;
                 return h('td', { 'data-title': colSpan > 1 ? undefined : titles[i], colSpan }, h('div', null, cell));
@@ -175,9 +183,10 @@ export const submit = (text, disabled = false) => h('button', { class: 'primary'
 
 /**
  * It asks before it closes with something typed.
- * @param {{title: string, action: string, isTyped: boolean, onSubmit: () => unknown, onClose: () => void, children?: Children}} props
+ * `obstacle` says why it cannot be submitted any more.
+ * @param {{title: string, action: string, isTyped: boolean, obstacle?: string, onSubmit: () => unknown, onClose: () => void, children?: Children}} props
  */
-export function Dialog({ title, action, isTyped, onSubmit, onClose, children }) {
+export function Dialog({ title, action, isTyped, obstacle, onSubmit, onClose, children }) {
     const ref = useRef(/** @type {HTMLDialogElement | null} */ (null));
     useLayoutEffect(() => ref.current?.showModal(), []);
     async function submitAndClose() {
@@ -199,8 +208,9 @@ export function Dialog({ title, action, isTyped, onSubmit, onClose, children }) 
             Form,
             { onSubmit: submitAndClose },
             children,
+            obstacle && note('warn', obstacle),
             row(
-                submit(action),
+                submit(action, Boolean(obstacle)),
                 button('Close', () => ref.current?.close()),
             ),
         ),

@@ -23,7 +23,7 @@ export function useProposed(layers) {
         .sort((a, b) => b.revision - a.revision);
     const newest = open.slice(0, READ_MAX);
     const id = JSON.stringify(newest);
-    const proposals = useReading(id, () => Promise.all(newest.map(({ name }) => read(name))), { dependsOn: id }).data ?? [];
+    const proposals = useReading(id, () => Promise.all(newest.map(({ name }) => readChanges(name))), { dependsOn: id }).data ?? [];
 
     /** @param {Api['Entry']} entry */
     function proposalsOf(entry) {
@@ -35,7 +35,7 @@ export function useProposed(layers) {
 }
 
 /** One that is malformed, or was closed meanwhile, changes nothing. @param {Name} name */
-async function read(name) {
+export async function readChanges(name) {
     const query = { namespaceName: homeOf(name.prefix), keyName: keyOf(name), reveal: keyOf(name) };
     const stored = await send('Key', 'keys/-/-', { query }).catch((error) =>
         Problem.is(error, 'not-found') ? undefined : Promise.reject(error),

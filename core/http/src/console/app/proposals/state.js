@@ -5,7 +5,7 @@ import { namespacesOf, replacedBy } from '../draft.js';
 import { withoutMark } from '../save.js';
 import { BLANK_TIMING } from '../timing.js';
 import { transaction } from '../writes.js';
-import { findApproval } from './approvals.js';
+import { findApproval, titleOf, unappliedSchedules } from './approvals.js';
 import { fromText } from './format.js';
 import { covers, homeOf, keyOf, nameAt } from './names.js';
 
@@ -16,32 +16,47 @@ import { covers, homeOf, keyOf, nameAt } from './names.js';
 
 /**
  * @typedef {object} Findings
- * @property {'open' | 'stale' | 'invalid' | 'approved' | 'closed'} state
+ * @property {'open' | 'stale' | 'invalid' | 'approved' | 'cancelled' | 'dropped' | 'expired' | 'closed'} state
  * @property {string} [obstacle] why it is stale or invalid
  * @property {Approval} [approval]
+ * @property {import('./approvals.js').Unapplied} [unapplied] how its approved schedule ended
  * @property {Api['History']['commits'][number]} [removal]
  */
 
 /** @typedef {Stored & ReturnType<typeof fromText> & Findings} Proposal without a version once it is removed */
 
-/** @type {Findings} */
-const CLOSED = { state: 'closed' };
+/** The voters remove it in its proposer's name; SystemCause.java has these words. @param {{reason: string}} removal */
+export const isExpiry = ({ reason }) => reason.startsWith('expired, put at revision ');
 
 /** @param {Name} name @param {string} [position] that all reads must include @returns {Promise<Proposal>} */
 export async function examine(name, position) {
     const atLeast = position ?? (await send('Head', 'head')).position;
     const stored = await read(name, atLeast);
     const isRemoved = stored.version === undefined;
+    /** @type {Findings} */
+    const closed = { state: stored.removal && isExpiry(stored.removal) ? 'expired' : 'closed' };
     let proposal = { ...stored, list: /** @type {Change[]} */ ([]), timing: BLANK_TIMING };
     try {
         proposal = { ...stored, ...fromText(stored.text, name.prefix) };
-        const findings = isRemoved ? CLOSED : await assess(proposal, atLeast).catch(invalid);
+        const findings = isRemoved ? closed : await assess(proposal, atLeast).catch(invalid);
         const approval = await findApproval(proposal, atLeast); // last, since its own write makes a proposal stale
-        return approval ? { ...proposal, state: 'approved', approval } : { ...proposal, ...findings };
+        if (approval) {
+            return { ...proposal, state: 'approved', approval };
+        }
+        const unapplied = isRemoved ? await findUnapplied(proposal, atLeast) : undefined;
+        return unapplied ? { ...proposal, state: unapplied.event, unapplied } : { ...proposal, ...findings };
     } catch (error) {
         const findings = invalid(error);
-        return { ...proposal, ...(isRemoved ? CLOSED : findings) };
+        return { ...proposal, ...(isRemoved ? closed : findings) };
     }
+}
+
+/** @param {Stored & {list: Change[]}} proposal @param {string} atLeast */
+async function findUnapplied(proposal, atLeast) {
+    const targets = namespacesOf(proposal.list);
+    return (await unappliedSchedules(proposal.revision, atLeast)).find(
+        ({ title, namespaces }) => title === titleOf(proposal) && namespaces.some((namespace) => targets.includes(namespace)),
+    );
 }
 
 /** Throws a transient error again. @param {unknown} error @returns {Findings} */
@@ -107,7 +122,7 @@ async function assess(proposal, atLeast) {
     const namespaces = namespacesOf(proposal.list);
     await requireUnsealed(namespaces);
     const list = await Promise.all(proposal.list.map(withMoves));
-    const obstacle = (await Promise.all(namespaces.map((namespace) => whyStale(proposal, namespace, atLeast)))).find(Boolean);
+    const obstacle = await whyStale(proposal, atLeast);
     return { list, state: obstacle ? 'stale' : 'open', obstacle };
 }
 
@@ -117,8 +132,13 @@ export async function withMoves(change) {
     return tried ? { ...change, moves: !tried.differences.every(isEmpty) } : change;
 }
 
-/** @param {Stored & {list: Change[]}} proposal @param {string} namespaceName @param {string} atLeast */
-async function whyStale({ list, revision }, namespaceName, atLeast) {
+/** Returns undefined if it is not. @param {{revision: number, list: Change[]}} proposal @param {string} [atLeast] */
+export async function whyStale(proposal, atLeast) {
+    return (await Promise.all(namespacesOf(proposal.list).map((namespace) => whyStaleIn(proposal, namespace, atLeast)))).find(Boolean);
+}
+
+/** @param {{revision: number, list: Change[]}} proposal @param {string} namespaceName @param {string} [atLeast] */
+async function whyStaleIn({ list, revision }, namespaceName, atLeast) {
     const since = await send('Difference', 'differences/-', { query: { namespaceName, from: revision, atLeast } }).catch((error) =>
         Problem.is(error, 'history-gone') ? undefined : Promise.reject(error),
     );

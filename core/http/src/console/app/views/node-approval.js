@@ -3,7 +3,7 @@ import { h } from '../preact.js';
 import { Problem, refresh, send, useApi } from '../api.js';
 import { differences, isEmpty } from '../changes.js';
 import { TimingFields } from '../timing.js';
-import { Form, all, loaded, muted, note, submit } from '../ui.js';
+import { Form, all, loaded, muted, submit } from '../ui.js';
 import { verdict } from '../values.js';
 import { showSaved, unchangedKeys, unseenInSecrets } from './preview.js';
 
@@ -40,14 +40,6 @@ export function NodeApproval({ proposal, otherwise }) {
         ),
     );
 }
-
-/** Says that a proposal was closed for the node to write, if no such write is found. @param {Api['History']['commits'][number]} removal */
-export const unwritten = ({ author, reason }) =>
-    reason.startsWith('Approved for the node to write') && // ApprovalOperation.APPROVED
-    note(
-        'bad',
-        `${author} closed this to approve it, but nothing was written, or its schedule was cancelled. If this stays so, copy it into your draft and propose it again.`,
-    );
 
 /** The page finds the write by its reason. @param {unknown} error @returns {never} */
 function explain(error) {

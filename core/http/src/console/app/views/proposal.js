@@ -2,18 +2,21 @@
 import { h, useRef, useState } from '../preact.js';
 import { send, useApi, useMissingGrant, useReading } from '../api.js';
 import { isEmpty } from '../changes.js';
-import { addToDraft, namespacesOf, unitsOf } from '../draft.js';
+import { addToDraft, namespacesOf } from '../draft.js';
 import { approve, close } from '../proposals/actions.js';
 import { homeOf, root } from '../proposals/names.js';
 import { useIsApprover } from '../proposals/rights.js';
 import { examine, withMoves } from '../proposals/state.js';
-import { Form, address, all, badge, button, field, go, link, loaded, muted, note, row, submit, time } from '../ui.js';
+import { Form, NOT_BLANK, address, all, badge, button, field, go, loaded, muted, note, row, submit, time } from '../ui.js';
 import { marked } from '../unseen.js';
-import { NodeApproval, unwritten } from './node-approval.js';
-import { keyNames, showSaved, unchangedKeys, usePreview } from './preview.js';
+import { useWork } from '../work.js';
+import { NodeApproval } from './node-approval.js';
+import { showSaved, unchangedKeys, usePreview } from './preview.js';
+import { ProposedValues, ending } from './proposal-end.js';
 import { EnforcementNotice, turnedOff } from './proposals.js';
 
-const TONES = /** @type {const} */ ({ open: 'info', stale: 'warn', invalid: 'bad', approved: 'good', closed: 'warn' });
+/** All other states warn. @type {Record<string, 'info' | 'bad' | 'good'>} */
+const TONES = { open: 'info', invalid: 'bad', approved: 'good' };
 
 /** Leaves room for the proposal's title and author in a reason of 1 KiB. */
 const REASON_BYTES_MAX = 650;
@@ -32,7 +35,7 @@ export function Proposal({ at: { prefix, id } }) {
         return turnedOff();
     }
     return loaded(found, (proposal) => [
-        row(h('h1', null, `Proposal for ${prefix}`), badge(TONES[proposal.state], proposal.state)),
+        row(h('h1', null, `Proposal for ${prefix}`), stateBadge(proposal)),
         muted(`Proposed by ${proposal.author}`, proposal.time && all(', ', time(proposal.time))),
         h('p', null, marked(proposal.reason)),
         content === chosen || proposal.removal
@@ -45,17 +48,29 @@ export function Proposal({ at: { prefix, id } }) {
     ]);
 }
 
+/** @param {Found} proposal */
+function stateBadge({ state, approval }) {
+    const shown = approval?.phase === 'aborted' ? 'aborted' : state;
+    return badge(TONES[shown] ?? 'warn', shown);
+}
+
+/** What the user has typed on that proposal's page. @param {Found} proposal */
+const useTyped = ({ prefix, id }) =>
+    useWork(
+        address('proposal', { prefix, id }),
+        `your decision on a proposal for ${prefix}`,
+        /** @type {{timing?: import('../timing.js').Timing, why?: string}} */ ({}),
+    );
+
 /** @param {{proposal: Found}} props */
 function Details({ proposal }) {
-    const { state, obstacle, approval, removal, list, prefix, id } = proposal;
+    const { state, obstacle, removal, list, prefix, id } = proposal;
     const url = new URL(address('proposal', { prefix, id }), location.href).href;
     return all(
-        approval && note('good', `Approved by ${approval.author}. `, approvedWrite(approval, list[0].namespace)),
-        !approval &&
-            removal &&
-            (unwritten(removal) || note('warn', `Closed by ${removal.author}, `, time(removal.time), `: ${removal.reason}`)),
-        obstacle && note(TONES[state], `This cannot be approved. ${obstacle}`),
-        state !== 'open' && list.length > 0 && muted('It concerns ', keyNames(unitsOf(list))),
+        ending(proposal),
+        obstacle && note(TONES[state] ?? 'warn', `This cannot be approved. ${obstacle}`),
+        state !== 'open' && h(LeftOver, { proposal }),
+        state !== 'open' && list.length > 0 && h(ProposedValues, { proposal }),
         state === 'open' && [
             field('Link for a colleague', { readOnly: true, value: url, onFocus: (event) => event.currentTarget.select() }),
             h(EnforcementNotice, null),
@@ -69,12 +84,19 @@ function Details({ proposal }) {
     );
 }
 
-/** @param {import('../proposals/approvals.js').Approval} approval @param {string} ns */
-function approvedWrite({ rollout, phase, due, revision }, ns) {
-    if (rollout) {
-        return link(`Its rollout ${rollout} is ${phase}`, 'rollout', { id: rollout });
+/** Shows what was typed into fields that are gone. @param {{proposal: Found}} props */
+function LeftOver({ proposal }) {
+    const [{ timing, why }, keep] = useTyped(proposal);
+    const isRejectable = !proposal.removal && proposal.state !== 'approved';
+    if (!timing && (!why || isRejectable)) {
+        return null;
     }
-    return due ? link(all('It is due at ', time(due)), 'pending') : link(`See revision ${revision}`, 'history', { ns, upTo: revision });
+    const texts = [timing?.reason !== shortened(proposal.reason) && timing?.reason, !isRejectable && why].filter(Boolean);
+    return note(
+        'info',
+        texts.length > 0 ? `You had typed: ${texts.join(' / ')} ` : 'You had begun to approve it. ',
+        button('Discard', () => keep(isRejectable && why ? { why } : undefined), { class: 'small' }),
+    );
 }
 
 /** @param {{proposal: Found}} props */
@@ -90,14 +112,23 @@ function Approval({ proposal }) {
 /** With the user's own WRITE. @param {{proposal: Found, missing?: string}} props `missing` says why they cannot approve */
 function WriterApproval({ proposal, missing }) {
     const { list } = proposal;
-    const [timing, setTiming] = useState({ ...proposal.timing, reason: shortened(proposal.reason) });
+    const [typed, keep] = useTyped(proposal);
+    const { timing = { ...proposal.timing, reason: shortened(proposal.reason) } } = typed;
+    /** @param {typeof timing} next */
+    const setTiming = (next) => keep({ ...typed, timing: next });
     const [progress, report] = useState('');
     const { shown, effects, fields, isValid, canStart } = usePreview(list, timing, setTiming, {
         isForOthers: Boolean(missing),
         rowsMax: Infinity,
     });
     const mayApprove = isValid && canStart && shown?.accepted && !shown.differences.every(isEmpty);
-    const onSubmit = async () => shown && showSaved(await approve(proposal, shown, timing, report), list, timing);
+    async function onSubmit() {
+        if (shown) {
+            const saved = await approve(proposal, shown, timing, report);
+            keep();
+            showSaved(saved, list, timing);
+        }
+    }
     return all(
         progress ? note('warn', progress) : [effects, shown && !shown.refusal && unchangedKeys(list, shown)],
         missing
@@ -119,6 +150,7 @@ const ignoreEnter = (event) => event.key === 'Enter' && event.target instanceof 
 function Closing({ proposal }) {
     const user = useApi('Caller', 'caller').data?.principals[0];
     const missing = useMissingGrant([homeOf(proposal.prefix)]);
+    const [typed, keep] = useTyped(proposal);
     if (!user || missing) {
         return null;
     } else if (proposal.state === 'approved') {
@@ -127,10 +159,20 @@ function Closing({ proposal }) {
     // an author may be followed by a name or a certificate, and that of a token file has no prefix
     const isOwn = `${proposal.author} `.startsWith(`${user.replace(/^token:/, '')} `);
     const [action, outcome] = isOwn ? ['Withdraw', 'Withdrawn'] : ['Reject', 'Rejected'];
+    const { why = '', timing } = typed;
     return h(
         Form,
-        { onSubmit: ({ why }) => close(proposal, `${outcome}. ${why}`.trim()) },
-        row(field(`Why you ${action.toLowerCase()} it`, { name: 'why', required: !isOwn, size: 40 }), h('button', null, action)),
+        { onSubmit: () => close(proposal, `${outcome}. ${why}`.trim()).then(() => keep()) },
+        row(
+            field(`Why you ${action.toLowerCase()} it`, {
+                value: why,
+                required: !isOwn,
+                ...NOT_BLANK,
+                size: 40,
+                onInput: ({ currentTarget: { value } }) => keep(value || timing ? { timing, why: value } : undefined),
+            }),
+            h('button', null, action),
+        ),
     );
 }
 
