@@ -1133,7 +1133,9 @@ components:
         namespace: {type: string, description: Of a denial or conflict.}
         key: {type: string, description: Of a conflict.}
         revision: {type: integer, description: At which the conflict was found.}
-        actual: {type: integer, description: 'The version of the key, or the last revision of the namespace, in a conflict.'}
+        actual: {type: integer, description: 'In a conflict, the version of the key or the last revision of the namespace. With limit, what the write needs.'}
+        limit: {type: string, description: 'The limit of the cluster that a write exceeds, such as TRANSACTION_CHANGES. Absent for a quota.'}
+        max: {type: integer, description: What that limit allows.}
         violations: {$ref: '#/components/schemas/Violations'}
         findings: {$ref: '#/components/schemas/Findings', description: What a breaking write would break.}
         count: {type: integer, description: How many violations there are; the list may be shorter.}
@@ -1540,6 +1542,8 @@ components:
       matches: {type: array, items: {$ref: '#/components/schemas/Match'}},
       namespaces: {type: integer, format: int64, description: 'How many were searched.'},
       unsearched: {type: integer, format: int64, description: 'How many values are ciphertext.'},
+      matchingNamespaces: {$ref: '#/components/schemas/Texts', description: 'Up to 50 whose names have the text. Only on the first page, and without onlyKeys and onlyValues.'},
+      matchingDescriptions: {type: array, maxItems: 50, items: {$ref: '#/components/schemas/Description'}, description: Likewise for descriptions.},
       next: {type: string, description: 'The after of the next page.'}}}
     Match: {type: object, additionalProperties: false, required: [namespace, key, value], properties: {
       namespace: {type: string},
