@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class ScheduleHistoryTest extends SharedCluster {
 
-    private static final Instant LATER = Instant.now().plus(Duration.ofDays(1));
+    private final Instant later = Instant.now().plus(Duration.ofDays(1));
 
     @Test
     void shouldTellACancellationFromTheEndsThatItsReasonImitates() {
@@ -24,7 +24,7 @@ final class ScheduleHistoryTest extends SharedCluster {
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> served.node.map(name).get("a").isPresent());
         for (String reason : List.of("dropped, scheduled at revision 1: refused", "scheduled at revision 1")) {
-            schedule(name, LATER);
+            schedule(name, later);
             served.node.pending().stream()
                     .filter(pending -> pending.namespaces().contains(name))
                     .forEach(pending -> served.node
@@ -46,8 +46,8 @@ final class ScheduleHistoryTest extends SharedCluster {
 
     @Test
     void shouldShowNeitherOtherTenantsNorSealedValues() {
-        schedule("prod/foreign", LATER);
-        schedule("secret/later", LATER);
+        schedule("prod/foreign", later);
+        schedule("secret/later", later);
 
         assertThat(served.team.send("GET schedule-history").is("200").text()).doesNotContain("foreign", "secret");
         served.team.send("GET schedule-history?of=prod/foreign").is("403 denied");
