@@ -5,9 +5,6 @@ import { withoutMark } from '../save.js';
 import { all, badge, link, loaded, muted, table, time } from '../ui.js';
 import { TONES } from './rollout.js';
 
-export { Pending } from './pending.js';
-export { Rollout } from './rollout.js';
-
 export function Rollouts() {
     return all(
         h('h1', null, 'Rollouts'),

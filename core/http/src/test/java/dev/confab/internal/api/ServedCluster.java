@@ -111,6 +111,7 @@ final class ServedCluster implements AutoCloseable {
                 POST transactions?dryRun=true {'changes':[{'namespace':'NS','key':'d','value':'far too long'}]}
                 POST transactions {'changes':[{'namespace':'NS','key':'a','remove':true}],'conditions':[{'namespace':'NS','key':'z','version':0}],'onlyIfChanged':true}
                 GET pending
+                GET pending?details=true
                 DELETE pending/NS:b
                 PUT namespaces/NS {'values':{'a':'3','x/y':true}}
                 PATCH namespaces/NS?dryRun=true {'values':{'a':'4'}}
@@ -157,6 +158,7 @@ final class ServedCluster implements AutoCloseable {
                 PUT keys/NS/h 8
                 GET rollouts?open=true&digests=true
                 GET rollouts/ID
+                GET rollouts/ID/differences
                 GET rollouts/ID/evidence
                 POST rollouts/ID/actions/abort
                 """.replace("NS", namespace)
