@@ -1,7 +1,7 @@
 // The user's last save, from its request until they know what became of it. It outlasts a change of the view, a reload and a new login.
 import { Shared } from './preact.js';
 import { refresh, send } from './api.js';
-import { draft, setDraft, unitsOf } from './draft.js';
+import { draft, draftToSave, setDraft, unitsOf } from './draft.js';
 import { NO_MAJORITY, Problem } from './problem.js';
 import { ofUser, session, storageKey } from './session.js';
 import { discardWork, work } from './work.js';
@@ -77,7 +77,7 @@ const inputAt = (address) => JSON.stringify(work.value[address]?.input);
 export function originOfSave() {
     const view = location.hash.match(SAVING_VIEW)?.[0];
     const address = view === DRAFT ? DRAFT : view ? location.hash : '';
-    return { address, input: inputAt(address), units: view === DRAFT ? unitsOf(draft.value).map(contentOf) : [] };
+    return { address, input: inputAt(address), units: view === DRAFT ? unitsOf(draftToSave()).map(contentOf) : [] };
 }
 
 /** Takes what was saved out of the draft. What the user has edited since stays. @param {Attempt} made @param {Saved} saved */

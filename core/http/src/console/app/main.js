@@ -1,6 +1,6 @@
 // The frame of the console: login, navigation, and the view that the address names.
 import { Shared, h, render, useEffect, useLayoutEffect } from './preact.js';
-import { useApi } from './api.js';
+import { useApi } from './reading.js';
 import { draft, unitsOf } from './draft.js';
 import { follow } from './follow.js';
 import { TrimmedAddress } from './naming.js';

@@ -1,6 +1,8 @@
 // The names of namespaces as people type and paste them, and whether such a namespace exists.
 import { useLayoutEffect } from './preact.js';
-import { Problem, send, useReading } from './api.js';
+import { send } from './api.js';
+import { Problem } from './problem.js';
+import { useReading } from './reading.js';
 import { address, loaded } from './ui.js';
 
 /** Removes what nobody sees in a title: blanks around each segment, and slashes at the ends or in a row. @param {string} name */

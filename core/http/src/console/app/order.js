@@ -1,5 +1,6 @@
 // The order that a namespace gets when keys are copied into it.
-import { Problem, send } from './api.js';
+import { send } from './api.js';
+import { Problem } from './problem.js';
 import { draftOf } from './draft.js';
 import { withPlaces } from './places.js';
 

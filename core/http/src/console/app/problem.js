@@ -1,7 +1,5 @@
 // Failures of the API in a user's words, with the next step. They are chosen by type and members, never by the node's text.
 
-/** @typedef {Api['Problem'] & {limit?: string, max?: number}} Refusal */
-
 export const IF_IT_LASTS = 'If it lasts, tell the cluster’s operators.';
 
 export const NO_MAJORITY = 'The cluster has no leader that answers, as when most of its voters are down.';
@@ -27,7 +25,7 @@ const LIMITS = {
 
 const DAY_MILLIS = 86_400_000;
 
-/** @param {Refusal} refusal */
+/** @param {Api['Problem']} refusal */
 function limitExceeded({ limit = '', max = 0, actual = 0, detail }) {
     if (limit === 'SCHEDULE_AHEAD_MILLIS') {
         return `A change can be scheduled at most ${Math.floor(max / DAY_MILLIS)} days ahead. Choose an earlier time.`;
@@ -36,13 +34,13 @@ function limitExceeded({ limit = '', max = 0, actual = 0, detail }) {
     return what ? `${what} may have at most ${max.toLocaleString('en')} ${unit}, not ${actual.toLocaleString('en')}. ${advice}` : detail;
 }
 
-/** @param {Refusal} refusal */
+/** @param {Api['Problem']} refusal */
 const changedMeanwhile = ({ namespace, key, detail }) =>
     namespace
         ? `Somebody has changed ${key ? `${key} in ` : ''}${namespace} meanwhile. Nothing was overwritten. Check this page, and try again.`
         : detail;
 
-/** For the other types, the node's text says what is wrong with the user's input. @type {Record<string, (refusal: Refusal) => string>} */
+/** For the other types, the node's text says what is wrong with the user's input. @type {Record<string, (refusal: Api['Problem']) => string>} */
 const WORDS = {
     denied: ({ principal, right, namespace, detail }) =>
         right && !principal?.startsWith('token:')
@@ -68,7 +66,7 @@ export class Problem extends Error {
         this.type = type;
     }
 
-    /** @param {Refusal} json */
+    /** @param {Api['Problem']} json */
     static of(json) {
         const type = json.type.replace(/.*:/, '');
         return new Problem(type, WORDS[type]?.(json) ?? json.detail, json.key || json.limit ? undefined : json.actual);

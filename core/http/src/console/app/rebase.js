@@ -1,5 +1,6 @@
 // Brings the draft up to date after a conflict, so that it changes only what its author changed.
-import { Problem, refresh, send } from './api.js';
+import { refresh, send } from './api.js';
+import { Problem } from './problem.js';
 import { draft, replacedBy, setDraft, unitsOf } from './draft.js';
 import { isInList, itemsOf, readList, replacedList, wholeList } from './lists.js';
 import { mergeItems, mergeOrders } from './merge.js';

@@ -1,6 +1,6 @@
 // Values and dry runs as people read them.
 import { h } from './preact.js';
-import { Problem } from './api.js';
+import { Problem } from './problem.js';
 import { findingNote } from './findings.js';
 import { Shortened, all, area, badge, breakable, button, link, muted, note, time } from './ui.js';
 import { marked } from './unseen.js';

@@ -246,7 +246,7 @@ describe('the console', { timeout: 900_000 }, () => {
         await alice.open('browse?ns=prod/acme/both');
         await alice.edit('k', 'hers');
         await alice.click('Compare my draft with the new values');
-        await alice.sees('khishers');
+        await alice.sees(/kOverwrites the change of user:root.*hishers/);
         assert.deepEqual(await stored('prod/acme/both'), { k: 'his' });
     });
 

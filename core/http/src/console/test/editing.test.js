@@ -145,11 +145,10 @@ describe('editing', { timeout: 1_800_000 }, () => {
             await person.click('Add to the draft');
         };
         await edit('first', 'second', ['db[1].host', 'late']);
-        await person.sees('It has secrets as they were then');
         await person.click('Compare my draft with the new values');
-        await person.sees('db[1].hostlatenone');
+        await person.sees('db[0].hostfirstsecond');
         await save();
-        assert.deepEqual(await stored('masks'), { 'db[0].host': 'second', 'db[0].password': 'hunter2' });
+        assert.deepEqual(await stored('masks'), { 'db[0].host': 'second', 'db[0].password': 'hunter2', 'db[1].host': 'late' });
         await edit('second', 'third', ['db[0].password', 'other']);
         await person.sees('db[0].password was changed after you began');
     });

@@ -11,7 +11,7 @@ export async function readPreview(person) {
     const changes = await person.page.locator('.changes tbody tr').evaluateAll((rows) =>
         rows.map((row) => {
             const after = [...row.querySelectorAll('.new > code, .line:not(.old) > code')].map((code) => code.textContent);
-            return [row.cells[0].textContent, after.length > 0 ? after.join('') : undefined];
+            return [row.cells[0].querySelector('code').textContent, after.length > 0 ? after.join('') : undefined];
         }),
     );
     const moves = await person.page.locator('.moves tbody tr').evaluateAll((rows) =>

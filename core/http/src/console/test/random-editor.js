@@ -44,6 +44,7 @@ export class RandomEditor {
 
     /** Opens a view anew, and returns what the person begins with, and a word to type. */
     async begin(view) {
+        this.appended = this.typed.hosts ? this.appended : [];
         await this.person.open((this.view = `${view}?ns=${this.ns}`));
         return { ...structuredClone({ ...this.stored, ...this.typed }), word: `w${this.count}x` };
     }
@@ -134,6 +135,7 @@ export class RandomEditor {
     async letOthersWrite() {
         const word = `other${this.count}`;
         Object.assign(this.stored, this.pick([{ other: word }, { plain: word }, { hosts: [...this.stored.hosts, word] }]));
+        this.appended.push(...this.stored.hosts.filter((host) => host === word));
         await this.cluster.api(`PATCH namespaces/${this.ns}`, { values: flat(this.stored) });
         this.isOutdated = true;
     }
@@ -150,6 +152,15 @@ export class RandomEditor {
         }
         const commit = await this.confirm('Save');
         assert.ok(commit.reason.endsWith(word));
+        if (this.typed.hosts) {
+            const { values } = await this.state();
+            const hosts = Array.from({ length: this.typed.hosts.length + this.appended.length }, (_, i) => values[`hosts[${i}]`]);
+            assert.deepEqual(
+                hosts.filter((host) => !this.appended.includes(host)),
+                this.typed.hosts,
+            );
+            this.typed.hosts = hosts;
+        }
         await this.assertStored(Object.assign(this.stored, this.typed));
         Object.assign(this, { typed: {}, isOutdated: false });
     }

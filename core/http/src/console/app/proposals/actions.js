@@ -3,7 +3,8 @@
 // Starting a schedule or a rollout changes no value, so conditions on the values would let two approvers through. Each decision
 // therefore first changes the proposal's claim, then looks for an earlier approval, and writes only if the claim's namespace is still
 // unchanged. An earlier attempt is either found or fails its condition, and one that was abandoned blocks nobody.
-import { Problem, refresh, send, warnings } from '../api.js';
+import { refresh, send, warnings } from '../api.js';
+import { Problem } from '../problem.js';
 import { namespacesOf } from '../draft.js';
 import { save } from '../save.js';
 import { asPreviewed, conditionsOf, requireFuture, saveChanges, withBase } from '../writes.js';

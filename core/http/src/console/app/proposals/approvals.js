@@ -1,5 +1,6 @@
 // Finds the write with which a proposal was approved, by its reason, also if that was a schedule that never took effect.
-import { Problem, send } from '../api.js';
+import { send } from '../api.js';
+import { Problem } from '../problem.js';
 import { namespacesOf } from '../draft.js';
 
 const HISTORY_PAGE = { last: 50, pageBytes: 200_000 };

@@ -1,5 +1,7 @@
 // Finds the open proposals that would change the keys of a page.
-import { Problem, send, useApi, useReading } from '../api.js';
+import { send } from '../api.js';
+import { Problem } from '../problem.js';
+import { useApi, useReading } from '../reading.js';
 import { replacedBy } from '../draft.js';
 import { fromText } from './format.js';
 import { covers, homeOf, keyOf, nameAt, root } from './names.js';

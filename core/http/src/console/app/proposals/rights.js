@@ -1,5 +1,5 @@
 // Whether the user may save changes, or at least propose them.
-import { useApi, useMissingGrant } from '../api.js';
+import { useApi, useMissingGrant } from '../reading.js';
 import { commonPrefix, covers, homeOf, root } from './names.js';
 
 /** Whether the user may approve others' proposals for all of them without WRITE, if the node allows it. @param {string[]} namespaces */

@@ -1,5 +1,6 @@
 // Reads a proposal and finds its state. Authors and outcomes come from commits, never from the proposal's text.
-import { Problem, send } from '../api.js';
+import { send } from '../api.js';
+import { Problem } from '../problem.js';
 import { isEmpty } from '../changes.js';
 import { namespacesOf, replacedBy } from '../draft.js';
 import { withoutMark } from '../save.js';

@@ -1,6 +1,6 @@
 // Grants, denials and quotas, as far as the user administers them.
 import { h } from '../preact.js';
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { all, badge, loaded, note, table, time } from '../ui.js';
 
 const MODES = {

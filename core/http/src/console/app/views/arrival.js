@@ -1,6 +1,7 @@
 // Which applications have a revision, and what they make of it.
 import { h } from '../preact.js';
-import { ownRevisions, send, useApi, useReading } from '../api.js';
+import { ownRevisions, send } from '../api.js';
+import { useApi, useReading } from '../reading.js';
 import { isEmpty } from '../changes.js';
 import { all, link, loaded, note, row } from '../ui.js';
 import { verdicts } from './uptake.js';

@@ -1,6 +1,6 @@
 // What an application sees, and the namespaces below it. Without a namespace, the first page.
 import { h } from '../preact.js';
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { trimmed } from '../naming.js';
 import { root } from '../proposals/names.js';
 import { ErrorBoundary, Form, all, authorship, button, field, go, link, loaded, pages, row, submit, table } from '../ui.js';

@@ -1,6 +1,6 @@
 // The problems of the cluster, its nodes by region and zone, and its clients.
 import { h } from '../preact.js';
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { connection } from '../contact.js';
 import { all, badge, count, loaded, muted, note, some } from '../ui.js';
 

@@ -1,6 +1,7 @@
 // What differs between two environments, and copying from one into the draft.
 import { h, useState } from '../preact.js';
-import { useApi, useReading, wholeValue } from '../api.js';
+import { wholeValue } from '../api.js';
+import { useApi, useReading } from '../reading.js';
 import { Changes, movedKeys, sides } from '../changes.js';
 import { addToDraft, draft, draftOf, replacedBy, unitsOf } from '../draft.js';
 import { listOf, readList, wholeList } from '../lists.js';

@@ -1,6 +1,7 @@
 // A write that is confirmed with a reason. The page owns the dialog, so that stays if the row or the button that opened it goes.
 import { h, useState } from '../preact.js';
-import { Problem, refresh, send } from '../api.js';
+import { refresh, send } from '../api.js';
+import { Problem } from '../problem.js';
 import { Dialog, reasonField, row } from '../ui.js';
 import { useWork } from '../work.js';
 

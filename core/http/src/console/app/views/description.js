@@ -1,6 +1,7 @@
 // Shows and edits what a schema says of a key. An edit is saved at once, since it changes no value.
 import { h } from '../preact.js';
-import { Problem, refresh, send } from '../api.js';
+import { refresh, send } from '../api.js';
+import { Problem } from '../problem.js';
 import { loosely } from '../lists.js';
 import { Dialog, Shortened, area, button, muted, note, row } from '../ui.js';
 

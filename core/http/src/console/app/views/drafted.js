@@ -1,6 +1,6 @@
 // The draft's values on a namespace's page. They come from a dry run, since only the node knows which of them to mask.
 import { h } from '../preact.js';
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { draft, unitsOf } from '../draft.js';
 import { isInList, replacedList } from '../lists.js';
 import { all, badge, muted, some } from '../ui.js';

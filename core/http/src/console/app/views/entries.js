@@ -1,6 +1,7 @@
 // The keys and lists that the applications of a namespace see.
 import { h } from '../preact.js';
-import { Problem, useApi } from '../api.js';
+import { Problem } from '../problem.js';
+import { useApi } from '../reading.js';
 import { withoutDescriptions } from '../choices.js';
 import { addToDraft, draft, setDraft, unitsOf } from '../draft.js';
 import { isInList, itemsOf, listOf, wholeList } from '../lists.js';

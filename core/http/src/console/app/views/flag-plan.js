@@ -1,5 +1,6 @@
 // What a flag's switch writes. The node decides, as for the commands; if it refuses, the console offers what a person would do instead.
-import { Problem, send } from '../api.js';
+import { send } from '../api.js';
+import { Problem } from '../problem.js';
 import { PREFIX, flagOf } from './flag-rules.js';
 
 /**

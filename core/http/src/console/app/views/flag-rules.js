@@ -1,6 +1,8 @@
 // Feature flags rule by rule, and what a subject gets. The node parses and evaluates them.
-import { Shared, h, useEffect, useState } from '../preact.js';
-import { send, useReading } from '../api.js';
+import { h, useEffect, useState } from '../preact.js';
+import { send } from '../api.js';
+import { useReading } from '../reading.js';
+import { ofUser } from '../session.js';
 import { Shortened, all, area, badge, field, muted, note, some } from '../ui.js';
 import { marked } from '../unseen.js';
 
@@ -25,7 +27,7 @@ const EXAMPLES = {
 };
 
 /** It goes from view to view, but not into the address: an id may be personal. */
-const subject = new Shared({ id: '', labels: '' });
+const subject = ofUser({ id: '', labels: '' });
 
 /** Returns the name of that key's flag, if it is one. @param {string} key */
 export const flagOf = (key) => (key.toLowerCase().startsWith(PREFIX) && !key.includes('[') ? key.slice(PREFIX.length) : '');

@@ -1,6 +1,7 @@
 // Confirms switching a flag off or on, and saves or proposes it.
 import { h, useState } from '../preact.js';
-import { useApi, useReading, warnings } from '../api.js';
+import { warnings } from '../api.js';
+import { useApi, useReading } from '../reading.js';
 import { differences } from '../changes.js';
 import { propose } from '../proposals/actions.js';
 import { newId } from '../proposals/names.js';

@@ -1,6 +1,6 @@
 // The result of a flag's switch: whether the running applications have it off or on.
 import { h } from '../preact.js';
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { all, link, loaded, muted, note, row } from '../ui.js';
 import { verdicts } from './uptake.js';
 

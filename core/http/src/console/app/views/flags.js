@@ -1,6 +1,6 @@
 // The page of an application's feature flags.
 import { h, useState } from '../preact.js';
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { draft, draftOf } from '../draft.js';
 import { withMasks } from '../masks.js';
 import { useDraftRights } from '../proposals/rights.js';

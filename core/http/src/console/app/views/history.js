@@ -1,6 +1,8 @@
 // The past of a namespace or key.
 import { h } from '../preact.js';
-import { Problem, send, useApi, useMissingGrant, useReading } from '../api.js';
+import { send } from '../api.js';
+import { Problem } from '../problem.js';
+import { useApi, useMissingGrant, useReading } from '../reading.js';
 import { Changes, isEmpty } from '../changes.js';
 import { toMoment, toTyped } from '../moments.js';
 import { exists } from '../naming.js';

@@ -1,5 +1,5 @@
 // Which layers a namespace's page shows: those that its running applications report, those of the address, or else the parents.
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { h } from '../preact.js';
 import { session } from '../session.js';
 import { all, count, link, note, some } from '../ui.js';

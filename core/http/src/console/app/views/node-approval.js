@@ -1,6 +1,8 @@
 // The approval by somebody without WRITE, for whom the node writes. It shows the node's dry run, and nothing can be edited.
 import { h } from '../preact.js';
-import { Problem, refresh, send, useApi } from '../api.js';
+import { refresh, send } from '../api.js';
+import { Problem } from '../problem.js';
+import { useApi } from '../reading.js';
 import { differences, isEmpty } from '../changes.js';
 import { TimingFields } from '../timing.js';
 import { Form, all, loaded, muted, submit } from '../ui.js';

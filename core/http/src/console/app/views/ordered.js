@@ -1,5 +1,5 @@
 // The keys of all layers in the order in which an application gets them.
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { link, loaded, some, table } from '../ui.js';
 import { keyName, value } from '../values.js';
 

@@ -1,6 +1,6 @@
 // When scheduled changes were made and how they ended, between the commits of a page of the history.
 import { h, useRef } from '../preact.js';
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { withoutMark } from '../save.js';
 import { all, badge, muted, note, some, time } from '../ui.js';
 import { keyName, value } from '../values.js';

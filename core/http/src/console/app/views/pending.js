@@ -1,6 +1,8 @@
 // What the cluster is about to do by itself: the ends of temporary values, and scheduled changes.
 import { h } from '../preact.js';
-import { Problem, send, useApi, useMissingGrant } from '../api.js';
+import { send } from '../api.js';
+import { Problem } from '../problem.js';
+import { useApi, useMissingGrant } from '../reading.js';
 import { addToDraft } from '../draft.js';
 import { isInList } from '../lists.js';
 import { isOfProposal } from '../proposals/names.js';

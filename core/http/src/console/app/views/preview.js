@@ -1,6 +1,7 @@
 // What a draft and a proposal both show: the effects of their changes, and the fields for the time and the reason.
 import { h, useState } from '../preact.js';
-import { Problem, useApi } from '../api.js';
+import { Problem } from '../problem.js';
+import { useApi } from '../reading.js';
 import { differences } from '../changes.js';
 import { namespacesOf, replacedBy, unitsOf } from '../draft.js';
 import { TimingFields } from '../timing.js';

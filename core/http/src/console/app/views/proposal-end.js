@@ -1,6 +1,6 @@
 // What became of a proposal that is not open, and what it was about.
 import { h } from '../preact.js';
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { Changes } from '../changes.js';
 import { unitsOf } from '../draft.js';
 import { withoutMark } from '../save.js';

@@ -1,6 +1,7 @@
 // One proposal: what it would change, the decision, and what became of it.
 import { h, useRef, useState } from '../preact.js';
-import { send, useApi, useMissingGrant, useReading } from '../api.js';
+import { send } from '../api.js';
+import { useApi, useMissingGrant, useReading } from '../reading.js';
 import { isEmpty } from '../changes.js';
 import { addToDraft, namespacesOf } from '../draft.js';
 import { approve, close } from '../proposals/actions.js';

@@ -1,6 +1,7 @@
 // The lists of open and of closed proposals. A malformed one cannot break them.
 import { h } from '../preact.js';
-import { send, useApi, useReading } from '../api.js';
+import { send } from '../api.js';
+import { useApi, useReading } from '../reading.js';
 import { titleIn, titleOf, unappliedSchedules } from '../proposals/approvals.js';
 import { readChanges } from '../proposals/marks.js';
 import { covers, homeOf, keyOf, nameAt, root } from '../proposals/names.js';

@@ -1,6 +1,6 @@
 // What has changed lately in all namespaces that the user may read, with the undo beside it.
 import { h } from '../preact.js';
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { movedKeys, place, sides } from '../changes.js';
 import { hasMask } from '../draft.js';
 import { isOfProposal, nameAt } from '../proposals/names.js';

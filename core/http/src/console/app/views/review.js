@@ -1,6 +1,7 @@
 // Shows what the draft would do, and saves or proposes it.
 import { h, useEffect, useState } from '../preact.js';
-import { Problem, useApi } from '../api.js';
+import { Problem } from '../problem.js';
+import { useApi } from '../reading.js';
 import { isEmpty } from '../changes.js';
 import { draft, draftToSave, firstPart, namespacesOf, partSize, setDraft, unitsOf } from '../draft.js';
 import { replacedList } from '../lists.js';

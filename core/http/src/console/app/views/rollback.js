@@ -1,6 +1,7 @@
 // The ways back: a namespace or key to an earlier moment, or one commit in all its namespaces.
 import { h, useRef, useState } from '../preact.js';
-import { Problem, useApi } from '../api.js';
+import { Problem } from '../problem.js';
+import { useApi } from '../reading.js';
 import { differences, isEmpty } from '../changes.js';
 import { toTyped } from '../moments.js';
 import { save } from '../save.js';

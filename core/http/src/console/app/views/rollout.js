@@ -1,6 +1,8 @@
 // One rollout: its steps, its values, who has them, and the buttons that steer it.
 import { h } from '../preact.js';
-import { Problem, isOpen, useApi, useMissingGrant } from '../api.js';
+import { isOpen } from '../api.js';
+import { Problem } from '../problem.js';
+import { useApi, useMissingGrant } from '../reading.js';
 import { differences } from '../changes.js';
 import { useIsApprover } from '../proposals/rights.js';
 import { withoutMark } from '../save.js';

@@ -1,6 +1,6 @@
 // The list of rollouts.
 import { h } from '../preact.js';
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { withoutMark } from '../save.js';
 import { all, badge, link, loaded, muted, table, time } from '../ui.js';
 import { TONES } from './rollout.js';

@@ -1,6 +1,6 @@
 // Finds a text in the names of namespaces, in keys, values and descriptions.
 import { h } from '../preact.js';
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { covers, root } from '../proposals/names.js';
 import { all, link, loaded, note, table } from '../ui.js';
 import { keyName, value } from '../values.js';

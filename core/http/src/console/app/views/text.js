@@ -1,6 +1,8 @@
 // Edits a namespace as text. The node finds what was changed, and only that goes into the draft, each list whole.
 import { h, useRef } from '../preact.js';
-import { Problem, send, useApi } from '../api.js';
+import { send } from '../api.js';
+import { Problem } from '../problem.js';
+import { useApi } from '../reading.js';
 import { addToDraft, draft, hasMask, valuesOf } from '../draft.js';
 import { listOf, wholeList } from '../lists.js';
 import { useDraftRights } from '../proposals/rights.js';

@@ -1,6 +1,6 @@
 // The namespaces as a tree. A branch is read when it is opened.
 import { h, useState } from '../preact.js';
-import { useApi } from '../api.js';
+import { useApi } from '../reading.js';
 import { root } from '../proposals/names.js';
 import { address, button, link, loaded } from '../ui.js';
 

@@ -1,5 +1,5 @@
 // Says that a namespace may be mistyped, or only looks like another one.
-import { useReading } from '../api.js';
+import { useReading } from '../reading.js';
 import { exists, trimmed } from '../naming.js';
 import { link, note } from '../ui.js';
 
