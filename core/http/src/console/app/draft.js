@@ -25,6 +25,9 @@ export function setDraft(changes) {
     draft.set(changes);
 }
 
+/** @param {Change[]} changes */
+export const removeFromDraft = (changes) => setDraft(draft.value.filter((change) => !changes.includes(change)));
+
 /** @param {string} text */
 export const hasMask = (text) => /••••••|<(hidden|sealed)(-\d+)?>/.test(text);
 

@@ -6,7 +6,7 @@ import { follow } from './follow.js';
 import { TrimmedAddress } from './naming.js';
 import { provider } from './provider.js';
 import { completeLogin, handTabTo, logInAtProvider, owner, session, setToken } from './session.js';
-import { ErrorBoundary, Form, address, all, button, field, go, link, loaded, muted, note, submit } from './ui.js';
+import { ErrorBoundary, Form, address, all, button, field, focusPage, go, link, loaded, muted, note, submit } from './ui.js';
 import { Access } from './views/access.js';
 import { Arrival } from './views/arrival.js';
 import { Browse } from './views/browse.js';
@@ -113,7 +113,7 @@ function Console() {
         document.title = isOwner ? `${at.ns ?? name} · Confab` : 'Confab';
     }, [hash.value, isOwner]);
     useLayoutEffect(() => {
-        document.querySelector('main')?.focus({ preventScroll: true });
+        focusPage();
         scrollTo(0, 0);
     }, [hash.value]);
     return all(

@@ -3,6 +3,9 @@ const LOCAL = /^(\d{4}-\d\d-\d\d)(?:[T ]+(\d?\d):(\d\d)(:\d\d)?)?$/;
 
 const ZONED = /^\d{4}-\d\d-\d\dT.*:.*(Z|[+-]\d\d:\d\d)$/;
 
+/** In the user's time zone. @param {string} instant @param {'short' | 'medium'} timeStyle */
+export const timeText = (instant, timeStyle = 'short') => new Date(instant).toLocaleString([], { dateStyle: 'medium', timeStyle });
+
 /** @param {Date} date */
 const onLocalClock = (date) => new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
 
@@ -25,7 +28,7 @@ export function toMoment(typed) {
 /** Takes a time that was copied from a page, unless the browser reads it as another one. @param {string} typed */
 function asShown(typed) {
     const date = new Date(typed);
-    const shown = date.toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' });
+    const shown = timeText(typed);
     return date.getTime() && shown.replace(/\s/g, ' ') === typed.replace(/\s/g, ' ') ? date.toISOString() : undefined;
 }
 

@@ -81,4 +81,9 @@ export class Problem extends Error {
     static is(error, ...types) {
         return error instanceof Problem && types.includes(error.type);
     }
+
+    /** Whether a write that failed with this may have been committed. @param {unknown} error */
+    static isOutcomeUnknown(error) {
+        return Problem.is(error, 'lost', 'outcome-unknown', 'internal');
+    }
 }

@@ -1,6 +1,7 @@
 // The parts that views are made of. All texts go into text nodes, so what users wrote stays text.
 import { Fragment, h, useErrorBoundary, useLayoutEffect, useRef, useState } from './preact.js';
 import { queryText, refresh } from './api.js';
+import { timeText } from './moments.js';
 
 /** @typedef {{at: Record<string, string>}} ViewProps the parameters of the address */
 
@@ -42,6 +43,15 @@ export const field = (label, input) => h('label', { class: 'field' }, label, h('
 /** @param {string} label @param {import('preact').TextareaHTMLAttributes<HTMLTextAreaElement>} input */
 export const area = (label, input) => h('label', { class: 'field' }, label, h('textarea', { spellcheck: false, ...input }));
 
+/** @param {boolean} checked @param {(isOn: boolean) => void} onChange */
+export const forceBox = (checked, onChange) =>
+    h(
+        'label',
+        null,
+        h('input', { type: 'checkbox', checked, onChange: () => onChange(!checked) }),
+        'Force it, although a check refuses it',
+    );
+
 /** For a field that refuses a text of only spaces. */
 export const NOT_BLANK = { pattern: '.*\\S.*', title: 'More than spaces' };
 
@@ -51,9 +61,6 @@ export const reasonField = (value, onChange, required = false) =>
 
 /** @param {number} number @param {string} noun */
 export const count = (number, noun) => `${number.toLocaleString('en')} ${noun}${number === 1 ? '' : 's'}`;
-
-/** In the user's time zone. @param {string} instant @param {'short' | 'medium'} timeStyle */
-export const timeText = (instant, timeStyle = 'short') => new Date(instant).toLocaleString([], { dateStyle: 'medium', timeStyle });
 
 /** @param {string} instant @param {'short' | 'medium'} timeStyle */
 export const time = (instant, timeStyle = 'short') => h('time', { dateTime: instant, title: instant }, timeText(instant, timeStyle));
@@ -65,9 +72,22 @@ export const authorship = (made) =>
 /** Beside a name, the beginning of a long subject is enough for a table. */
 const shortAuthor = (author = '') => h('span', { title: author }, author.replace(/^(user[^\s:]*:[\w-]{8})[\w-]{20,}(?= \[)/, '$1…'));
 
+/** After a change of the view, or if a button removes itself. The keyboard would otherwise be at the top of the document. */
+export const focusPage = () => document.querySelector('main')?.focus({ preventScroll: true });
+
 /** Links to the first and the next page. @param {string} view @param {Query} at @param {string} name @param {string | number} [next] */
 export const pages = (view, at, name, next) =>
     row(at[name] && link('First page', view, { ...at, [name]: null }), next && link('Next page', view, { ...at, [name]: next }));
+
+/**
+ * Returns the page of a list that the parameter `skip` selects, and the links to other pages.
+ * @template T @param {string} view @param {Query} at @param {T[]} list @param {number} size
+ */
+export function pageOf(view, at, list, size) {
+    const skip = Number(at.skip) < list.length ? Number(at.skip) : 0;
+    const end = skip + size;
+    return { shown: list.slice(skip, end), links: pages(view, at, 'skip', list.length > end ? end : undefined) };
+}
 
 /**
  * Shows the beginning of something long, and a button for more.

@@ -26,7 +26,7 @@ export function Arrival({ at: { revision, ns, also } }) {
     );
 }
 
-/** Returns no reason if that revision changed one of those namespaces. @param {string} text @param {string[]} namespaces */
+/** Returns one reason, or an empty list if that revision changed one of those namespaces. @param {string} text @param {string[]} namespaces */
 async function whyNotSaved(text, namespaces) {
     const revision = Number(text);
     if (ownRevisions.value.includes(revision)) {

@@ -1,15 +1,15 @@
-// A write that is confirmed with a reason. The page owns the dialog, so that stays if the row or the button that opened it goes.
+// A write that is confirmed with a reason. The page owns the dialog, so it stays open if its row or button disappears.
 import { h, useState } from '../preact.js';
 import { refresh, send } from '../api.js';
 import { Problem } from '../problem.js';
-import { Dialog, reasonField, row } from '../ui.js';
+import { Dialog, forceBox, reasonField, row } from '../ui.js';
 import { useWork } from '../work.js';
 
 /**
  * @typedef {object} Request
  * @property {string} title
  * @property {string} effect a sentence that names what it is about
- * @property {string} subject by which the page finds out whether that is still so
+ * @property {string} subject what the page compares to find out whether the request still applies
  * @property {string} method
  * @property {string} path
  * @property {Query} [query]
@@ -44,18 +44,17 @@ export function useConfirmation(page, title, obstacleTo) {
             if (Problem.is(error, 'breaking-write')) {
                 setForce(false);
             }
-            throw Problem.is(error, 'lost', 'outcome-unknown', 'internal')
+            throw Problem.isOutcomeUnknown(error)
                 ? new Error('It is unknown whether this was done. Close this: the page shows it as soon as a node answers.')
                 : error;
         }
     };
-    const forceBox = h('input', { type: 'checkbox', checked: force, onChange: () => setForce(!force) });
     const dialog = h(
         Dialog,
         { title: request.title, action: 'Confirm', onSubmit, onClose, isTyped: Boolean(because), obstacle: obstacleTo(request) },
         h('p', null, request.effect),
         reasonField(because, (text) => keep(text ? { request, because: text } : undefined)),
-        force !== undefined && row(h('label', null, forceBox, 'Force it, although a check refuses it')),
+        force !== undefined && row(forceBox(force, setForce)),
     );
     return [ask, dialog];
 }

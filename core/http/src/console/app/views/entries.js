@@ -3,7 +3,7 @@ import { h } from '../preact.js';
 import { Problem } from '../problem.js';
 import { useApi } from '../reading.js';
 import { withoutDescriptions } from '../choices.js';
-import { addToDraft, draft, setDraft, unitsOf } from '../draft.js';
+import { addToDraft, removeFromDraft, unitsOf } from '../draft.js';
 import { isInList, itemsOf, listOf, wholeList } from '../lists.js';
 import { withMasks } from '../masks.js';
 import { useProposed } from '../proposals/marks.js';
@@ -70,7 +70,7 @@ export function Entries({ at, hasChildren }) {
             const seen = await withMasks(ns, own);
             edit(list ? await beginListEdit({ ...origin, seen }, list, ns) : { ...origin, seen, key: name });
         };
-        const takeOut = () => setDraft(draft.value.filter((change) => !own.includes(change)));
+        const takeOut = () => removeFromDraft(own);
         return [
             keyName(name),
             preview(own, list),

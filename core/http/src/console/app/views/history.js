@@ -2,16 +2,16 @@
 import { h } from '../preact.js';
 import { send } from '../api.js';
 import { Problem } from '../problem.js';
-import { useApi, useMissingGrant, useReading } from '../reading.js';
+import { useApi, useMissingGrant } from '../reading.js';
 import { Changes, isEmpty } from '../changes.js';
 import { toMoment, toTyped } from '../moments.js';
-import { exists } from '../naming.js';
 import { isOfProposal } from '../proposals/names.js';
 import { withoutMark } from '../save.js';
-import { Form, all, badge, field, go, link, loaded, muted, note, pages, row, some, submit, time } from '../ui.js';
+import { Form, NOT_BLANK, all, badge, field, go, link, loaded, muted, note, pages, row, some, submit, time } from '../ui.js';
 import { keyName } from '../values.js';
 import { scheduleBadges, scheduleDetails, useWithSchedules } from './past-schedules.js';
 import { pathTitle } from './tree.js';
+import { IfKnown } from './unknown.js';
 
 const DROPPED_KEYS_MAX = 10;
 
@@ -87,15 +87,6 @@ const dropped = (keys) =>
         some(keys, DROPPED_KEYS_MAX, 'key', (shown) => shown.map((key) => h('div', null, keyName(key)))),
     );
 
-/** Explains an empty answer, which is the same for a mistyped name. @param {{ns: string, children?: Children}} props */
-export function IfKnown({ ns, children }) {
-    return loaded(
-        useReading(ns, async () => ({ isKnown: await exists(ns) })),
-        ({ isKnown }) =>
-            isKnown ? children : note('warn', `There is no namespace ${ns}. Check its name, or `, link('browse', 'browse'), '.'),
-    );
-}
-
 /** For a view of one namespace, if the user may read others below it. @param {{ns: string}} props */
 export function WithoutBelow({ ns }) {
     const { data } = useApi('Tree', 'tree', { query: { in: ns } });
@@ -161,7 +152,7 @@ function moments({ ns, from, to }) {
         Form,
         { onSubmit },
         row(
-            field('From', { name: 'from', defaultValue: toTyped(from), required: true, pattern: '.*\\S.*' }),
+            field('From', { name: 'from', defaultValue: toTyped(from), required: true, pattern: NOT_BLANK.pattern }),
             field('To', { name: 'to', defaultValue: toTyped(to), placeholder: 'now' }),
             submit('Show the difference'),
         ),

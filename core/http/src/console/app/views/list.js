@@ -2,7 +2,7 @@
 import { h, useLayoutEffect, useRef } from '../preact.js';
 import { addToDraft, replacedBy } from '../draft.js';
 import { itemsOf, readList, wholeList } from '../lists.js';
-import { Dialog, button, field, muted, row } from '../ui.js';
+import { Dialog, NOT_BLANK, button, field, muted, row } from '../ui.js';
 import { ENTER_HINT, isSealed, valueArea, withDots } from '../values.js';
 
 /**
@@ -92,7 +92,7 @@ export function ListEditor({ edit, isTyped, onChange, onClose }) {
         !layer &&
             field('Name', {
                 required: true,
-                pattern: '.*\\S.*',
+                pattern: NOT_BLANK.pattern,
                 value: name,
                 onInput: (event) => onChange({ ...edit, name: event.currentTarget.value }),
             }),

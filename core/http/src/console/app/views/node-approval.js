@@ -46,7 +46,7 @@ export function NodeApproval({ proposal, otherwise }) {
 /** The page finds the write by its reason. @param {unknown} error @returns {never} */
 function explain(error) {
     refresh();
-    throw Problem.is(error, 'lost', 'outcome-unknown', 'internal')
+    throw Problem.isOutcomeUnknown(error)
         ? new Error('It is unknown whether this was saved. This page shows it as soon as a node answers.')
         : error;
 }

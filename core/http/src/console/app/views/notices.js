@@ -1,4 +1,4 @@
-// What is said above every page: that it is out of date, and what became of the user's last save.
+// The notices above every page: that it is out of date, and what became of the user's last save.
 import { h, useEffect } from '../preact.js';
 import { warnings } from '../api.js';
 import { attempt, describe, isAttended, lookLater } from '../attempt.js';

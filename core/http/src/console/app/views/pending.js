@@ -5,10 +5,11 @@ import { Problem } from '../problem.js';
 import { useApi, useMissingGrant } from '../reading.js';
 import { addToDraft } from '../draft.js';
 import { isInList } from '../lists.js';
+import { timeText } from '../moments.js';
 import { isOfProposal } from '../proposals/names.js';
 import { useIsApprover } from '../proposals/rights.js';
 import { withoutMark } from '../save.js';
-import { Form, address, all, breakable, button, count, go, loaded, muted, note, pages, row, some, table, time, timeText } from '../ui.js';
+import { Form, address, all, breakable, button, count, go, loaded, muted, note, pageOf, row, some, table, time } from '../ui.js';
 import { isSealed, keyName, value } from '../values.js';
 import { useConfirmation } from './confirmation.js';
 
@@ -31,7 +32,7 @@ export function Pending({ at }) {
     const plain = useApi('PendingList', isOldNode ? 'pending' : '');
     const found = isOldNode ? plain : detailed;
     const pending = found.data?.pending.filter((each) => !('key' in each && isOfProposal(each))) ?? [];
-    const skip = Number(at.skip) < pending.length ? Number(at.skip) : 0;
+    const { shown, links } = pageOf('pending', at, pending, PENDING_MAX);
     const [ask, dialog] = useConfirmation(address('pending'), 'a reason for cancelling a pending change', ({ subject }) =>
         !found.data || pending.some((each) => identityOf(each) === subject)
             ? undefined
@@ -50,10 +51,10 @@ export function Pending({ at }) {
         loaded(found, () => [
             table(
                 ['Due', 'Namespaces', 'Change', 'By', 'Actions'],
-                pending.slice(skip, skip + PENDING_MAX).map(cells),
+                shown.map(cells),
                 'Nothing is pending. Temporary values and scheduled changes appear here.',
             ),
-            pages('pending', at, 'skip', pending.length > skip + PENDING_MAX ? skip + PENDING_MAX : undefined),
+            links,
         ]),
         dialog,
     );

@@ -5,7 +5,7 @@ import { useApi } from '../reading.js';
 import { differences } from '../changes.js';
 import { namespacesOf, replacedBy, unitsOf } from '../draft.js';
 import { TimingFields } from '../timing.js';
-import { all, go, loaded, muted, note, reasonField, row, some } from '../ui.js';
+import { all, forceBox, go, loaded, muted, note, reasonField, row, some } from '../ui.js';
 import { hasUnseen } from '../unseen.js';
 import { isHidden, isSealed, keyName, value, verdict } from '../values.js';
 import { rollout, transaction } from '../writes.js';
@@ -82,16 +82,7 @@ export function usePreview(list, timing, setTiming, { isForOthers, rowsMax }) {
 }
 
 /** @param {boolean} checked @param {(isOn: boolean) => void} onChange */
-const forceField = (checked, onChange) =>
-    row(
-        h(
-            'label',
-            null,
-            h('input', { type: 'checkbox', checked, onChange: () => onChange(!checked) }),
-            'Force it, although a check refuses it',
-        ),
-        muted('Its reason in the history then ends in “(forced)”.'),
-    );
+const forceField = (checked, onChange) => row(forceBox(checked, onChange), muted('Its reason in the history then ends in “(forced)”.'));
 
 /** Returns the remark for a row that overwrites what somebody has changed after the user began. @param {Change[]} list */
 function overwritten(list) {

@@ -3,7 +3,7 @@ import { h, useEffect, useState } from '../preact.js';
 import { Problem } from '../problem.js';
 import { useApi } from '../reading.js';
 import { isEmpty } from '../changes.js';
-import { draft, draftToSave, firstPart, namespacesOf, partSize, setDraft, unitsOf } from '../draft.js';
+import { draft, draftToSave, firstPart, namespacesOf, partSize, removeFromDraft, setDraft, unitsOf } from '../draft.js';
 import { replacedList } from '../lists.js';
 import { propose } from '../proposals/actions.js';
 import { commonPrefix, newId, root } from '../proposals/names.js';
@@ -11,7 +11,7 @@ import { useDraftRights } from '../proposals/rights.js';
 import { wasStored } from '../proposals/state.js';
 import { rebaseDraft } from '../rebase.js';
 import { BLANK_TIMING } from '../timing.js';
-import { Form, address, all, button, count, go, link, muted, note, row, some, submit } from '../ui.js';
+import { Form, address, all, button, count, focusPage, go, link, muted, note, row, some, submit } from '../ui.js';
 import { discardWork, useWork, work } from '../work.js';
 import { saveChanges } from '../writes.js';
 import { showSaved, usePreview } from './preview.js';
@@ -86,7 +86,7 @@ function Unsaved({ whole, at }) {
     }
 
     function clear() {
-        setDraft(draft.value.filter((change) => !list.includes(change)));
+        removeFromDraft(list);
         setTiming();
     }
 
@@ -145,14 +145,11 @@ function Unsaved({ whole, at }) {
     );
 }
 
-/** For a button that removes itself, which would leave the keyboard at the top of the document. */
-const focusPage = () => document.querySelector('main')?.focus({ preventScroll: true });
-
 /** @param {Change[]} unit */
 function chip(unit) {
     const [{ key, namespace }] = unit;
     function drop() {
-        setDraft(draft.value.filter((change) => !unit.includes(change)));
+        removeFromDraft(unit);
         focusPage();
     }
     return button(`${key || 'the order'} ×`, drop, {

@@ -8,7 +8,8 @@ import { save } from '../save.js';
 import { Form, address, all, count, go, loaded, muted, note, reasonField, submit } from '../ui.js';
 import { verdict } from '../values.js';
 import { useWork } from '../work.js';
-import { IfKnown, WithoutBelow } from './history.js';
+import { WithoutBelow } from './history.js';
+import { IfKnown } from './unknown.js';
 
 /** @param {import('../ui.js').ViewProps} props */
 export function Rollback({ at: { ns, key, to } }) {

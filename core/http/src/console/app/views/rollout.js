@@ -6,7 +6,7 @@ import { useApi, useMissingGrant } from '../reading.js';
 import { differences } from '../changes.js';
 import { useIsApprover } from '../proposals/rights.js';
 import { withoutMark } from '../save.js';
-import { address, all, badge, button, count, link, loaded, muted, note, pages, row, table, time } from '../ui.js';
+import { address, all, badge, button, count, link, loaded, muted, note, pageOf, row, table, time } from '../ui.js';
 import { useConfirmation } from './confirmation.js';
 
 export const TONES = /** @type {const} */ ({ running: 'info', paused: 'warn', promoted: 'good', aborted: 'bad' });
@@ -168,8 +168,8 @@ function holders({ otherNodes, observationMillis }, { wellMillis, unwell, pendin
  * @param {Api['Rollout']} rollout @param {NonNullable<Api['Evidence']['clients']>} clients @param {import('../ui.js').ViewProps['at']} at
  */
 function clientTable(rollout, clients, at) {
-    const skip = Number(at.skip) < clients.length ? Number(at.skip) : 0;
-    const shown = [...clients].sort((a, b) => Number(b.holder) - Number(a.holder)).slice(skip, skip + CLIENTS_MAX);
+    const sorted = [...clients].sort((a, b) => Number(b.holder) - Number(a.holder));
+    const { shown, links } = pageOf('rollout', at, sorted, CLIENTS_MAX);
     return all(
         h('h2', null, 'Clients'),
         table(
@@ -182,6 +182,6 @@ function clientTable(rollout, clients, at) {
                 reason,
             ]),
         ),
-        pages('rollout', at, 'skip', clients.length > skip + CLIENTS_MAX ? skip + CLIENTS_MAX : undefined),
+        links,
     );
 }

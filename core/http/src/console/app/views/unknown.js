@@ -1,10 +1,10 @@
 // Says that a namespace may be mistyped, or only looks like another one.
 import { useReading } from '../reading.js';
 import { exists, trimmed } from '../naming.js';
-import { link, note } from '../ui.js';
+import { link, loaded, note } from '../ui.js';
 
 /**
- * Whether the namespace has never had a key, has none below it, and is that of no running application.
+ * Whether the namespace has never had a key, has none below it, and no running application reports it.
  * @param {string} ns @param {import('./layers.js').Layers} layering @param {boolean} mayBe false if the page has seen one of its keys
  */
 export function useIsUnknown(ns, { running }, mayBe) {
@@ -31,5 +31,14 @@ export function nameNotice(ns, isUnknown) {
             '. ',
             link('Compare them', 'compare', { from: ns, to: usual }),
         )
+    );
+}
+
+/** Explains an empty answer, which is the same for a mistyped name. @param {{ns: string, children?: Children}} props */
+export function IfKnown({ ns, children }) {
+    return loaded(
+        useReading(ns, async () => ({ isKnown: await exists(ns) })),
+        ({ isKnown }) =>
+            isKnown ? children : note('warn', `There is no namespace ${ns}. Check its name, or `, link('browse', 'browse'), '.'),
     );
 }

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Lists and cancels temporary values and scheduled changes. One counts as unknown unless the caller may read all its namespaces, except in the list with {@code details}. */
+/**
+ * Lists and cancels temporary values and scheduled changes. One counts as unknown unless the caller may read all its namespaces, except in
+ * the list with {@code details}.
+ */
 final class PendingOperations {
     private PendingOperations() {}
 
