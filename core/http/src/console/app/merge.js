@@ -18,6 +18,14 @@ const has = (items, item) => items.some((other) => idOf(other) === idOf(item));
 /** @param {Item[]} items @param {Item[]} others */
 const areEqual = (items, others) => String(items.map(idOf)) === String(others.map(idOf));
 
+/** Returns a function that tells how often an item occurs. @param {Item[]} items */
+function counter(items) {
+    /** @type {Map<string, number>} */
+    const counts = new Map();
+    items.map(idOf).forEach((id) => counts.set(id, (counts.get(id) ?? 0) + 1));
+    return (/** @type {Item} */ item) => counts.get(idOf(item)) ?? 0;
+}
+
 /** @param {Edit} edit */
 const isInPlace = ({ from, to, items }) => to === from + 1 && items.length === 1;
 
@@ -34,6 +42,10 @@ export function mergeItems(base, mine, theirs) {
         return { items: mine, collides: true };
     }
     let collides = false;
+    const [inBase, inMine, inTheirs] = [base, mine, theirs].map(counter);
+    /** A swap looks like two changes in place, but its items are other ones. @param {Edit} edit @param {typeof inBase} inSide */
+    const isOfFields = (edit, inSide) =>
+        isInPlace(edit) && inBase(edit.items[0]) === 0 && inSide(base[edit.from]) < inBase(base[edit.from]);
     /** @param {Edit[]} edits */
     const replaced = (edits) => new Set(edits.flatMap(({ from, to }) => base.slice(from, to)));
     const touched = replaced(own);
@@ -48,7 +60,7 @@ export function mergeItems(base, mine, theirs) {
             return [{ ...edit, items: edit.items.filter((item) => !has(twice, item)) }];
         }
         const [rival] = rivals;
-        if (isInPlace(edit) && isInPlace(rival)) {
+        if (isOfFields(edit, inTheirs) && isOfFields(rival, inMine)) {
             const merged = mergeFields(base[edit.from], rival.items[0], edit.items[0]);
             rival.items = [merged.item];
             collides ||= merged.collides;
@@ -58,7 +70,14 @@ export function mergeItems(base, mine, theirs) {
         }
         return [];
     });
-    return { items: applied(base, [...kept, ...own]), collides };
+    const items = applied(base, [...kept, ...own]);
+    // A move is a removal and an insertion. If a collision has dropped only one of them, an item is lost or doubled.
+    const inMerged = counter(items);
+    const isTorn = base.some((item) => {
+        const [my, their, merged] = [inMine(item), inTheirs(item), inMerged(item)];
+        return inBase(item) === 1 && my <= 1 && their <= 1 && (merged > 1 || merged < Math.min(my, their));
+    });
+    return isTorn ? { items: mine, collides: true } : { items, collides };
 }
 
 /** Returns one edit for each item that is removed, or changed in its place. @param {Item[]} base @param {Item[]} side */

@@ -26,11 +26,32 @@ for (const [name, base, mine, theirs, expected, collides = false] of [
     ['does not double an item that they moved and I changed', 'a b c', 'x b c', 'b c a', 'x b c', true],
     ['removes an item that they moved', 'a b c', 'b c', 'b c a', 'b c', true],
     ['reports an item that I moved and they removed', 'a b c', 'b c a', 'b c', 'b c a', true],
+    ['gives no field to a record that I swapped in', 'a:1 b c d:1', 'd:1 b c a:1', 'a:9 b c d:1', 'd:1 b c a:1', true],
+    ['gives no field to a record that they swapped in', 'a:1 b c d:1', 'a:9 b c d:1', 'd:1 b c a:1', 'a:9 b c d:1', true],
+    ['keeps an item that they swapped with one that I changed', 'a b c d', 'x b c d', 'd b c a', 'x b c d', true],
     ['removes a whole list', 'a', '', 'a b', '', true],
     ['does not join two new lists', '', 'a', 'b', 'a', true],
 ]) {
     test(name, () => assert.deepEqual(mergeItems(items(base), items(mine), items(theirs)), { items: items(expected), collides }));
 }
+
+test('neither loses nor doubles an item, whatever both move or remove', () => {
+    const lists = (rest) => [[], ...rest.flatMap((item) => lists(rest.filter((other) => other !== item)).map((tail) => [item, ...tail]))];
+    const base = items('a b c d');
+    for (const mine of lists(base)) {
+        for (const theirs of lists(base)) {
+            const merged = mergeItems(base, mine, theirs).items;
+            const found = JSON.stringify({ mine, theirs, merged });
+            assert.equal(new Set(merged.map((item) => item[0])).size, merged.length, found);
+            mine.filter((item) => theirs.includes(item)).forEach((item) =>
+                assert.ok(
+                    merged.some((other) => other[0] === item[0]),
+                    found,
+                ),
+            );
+        }
+    }
+});
 
 for (const [name, base, mine, theirs, expected, collides = false] of [
     ['keeps their move beside my new key', 'a b c', 'a b c x', 'b a c', 'b a c x'],
