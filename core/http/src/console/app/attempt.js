@@ -23,7 +23,7 @@ const HISTORY_PAGES_MAX = 50;
 const SAVING_VIEW = /^#\/(draft|rollback|undo|proposal)\b/;
 const DRAFT = '#/draft';
 
-/** @typedef {{revision?: number, rollout?: string, isPending?: boolean}} Saved */
+/** @typedef {{revision?: number, rollout?: string, isPending?: boolean, end?: string}} Saved with the `end` of a schedule that wrote nothing */
 /** @typedef {{address: string, input?: string, units: string[]}} Origin the view of a save, what was typed there, and the draft if it is that */
 
 /**
@@ -94,6 +94,9 @@ export function settle(made, saved) {
 
 /** Returns what the user should know of it. @param {Attempt} made */
 export function describe({ state, why = '', saved }) {
+    if (saved?.end) {
+        return `Your save went through, but its schedule was ${saved.end}.`;
+    }
     return {
         sending: 'It has no answer yet.',
         unknown: `It is unknown whether this was saved. ${why && `${why} `}The console keeps looking, also on other pages and after a reload.`,
@@ -143,26 +146,50 @@ async function find(made) {
     const rollout = (await send('Rollouts', 'rollouts', { query: { atLeast } })).rollouts.find(isOwn);
     const pending = (await send('PendingList', 'pending', { query: { atLeast } })).pending.find(isOwn);
     const found = rollout ?? pending ?? (await findCommit(made, atLeast, isOwn));
-    if (found) {
+    const saved = found
+        ? { revision: found.revision, rollout: rollout?.id, isPending: Boolean(pending) }
+        : await findEndedSchedule(made, atLeast, isOwn);
+    if (saved) {
         refresh(atLeast);
     }
-    return found && { revision: found.revision, rollout: rollout?.id, isPending: Boolean(pending) };
+    return saved;
 }
 
-/** @param {Attempt} made @param {string} atLeast @param {(commit: {reason: string}) => boolean} isOwn */
-async function findCommit({ namespace, after }, atLeast, isOwn) {
+/** @typedef {(written: {reason: string}) => boolean} IsOwn */
+
+/** @param {Attempt} made @param {string} atLeast @param {IsOwn} isOwn */
+const findCommit = ({ namespace, after }, atLeast, isOwn) =>
+    searchBack(
+        after,
+        (upTo) => send('History', 'history/-', { query: { ...HISTORY_PAGE, namespaceName: namespace, upTo, atLeast } }),
+        ({ commits }) => commits.filter((commit) => isOwn(commit) && !commit.droppedKeys?.length).at(-1),
+    );
+
+/** @param {Attempt} made @param {string} atLeast @param {IsOwn} isOwn @returns {Promise<Saved | undefined>} */
+async function findEndedSchedule({ namespace, after }, atLeast, isOwn) {
+    const last = await searchBack(
+        after,
+        (upTo) => send('ScheduleHistory', 'schedule-history', { query: { ...HISTORY_PAGE, of: namespace, since: after, upTo, atLeast } }),
+        ({ commits }) => commits.flatMap(({ schedules }) => schedules).find(isOwn),
+    );
+    return last && { isPending: true, end: last.event === 'cancelled' || last.event === 'dropped' ? last.event : undefined };
+}
+
+/**
+ * Reads pages from the newest one back to that revision.
+ * @template {{next?: number}} P @template T
+ * @param {number} after @param {(upTo?: number) => Promise<P>} read @param {(page: P) => T | undefined} pick
+ */
+async function searchBack(after, read, pick) {
     /** @type {number | undefined} */
     let upTo;
     for (let pages = 0; pages < HISTORY_PAGES_MAX; pages++) {
-        /** @type {Api['History']} */
-        const { commits, next } = await send('History', 'history/-', {
-            query: { ...HISTORY_PAGE, namespaceName: namespace, upTo, atLeast },
-        });
-        const own = commits.filter(isOwn).at(-1);
-        if (own || !next || next <= after) {
+        const page = await read(upTo);
+        const own = pick(page);
+        if (own || !page.next || page.next <= after) {
             return own;
         }
-        upTo = next;
+        upTo = page.next;
     }
     throw new Error('It has changed too often since.');
 }

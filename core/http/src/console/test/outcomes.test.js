@@ -119,6 +119,31 @@ describe('the console', { timeout: 600_000 }, () => {
         assert.equal((await commitsOf('prod/acme/again')).length, 2);
     });
 
+    test('finds a scheduled save that was cancelled before its answer was missed', async () => {
+        const ns = 'prod/acme/cancelled';
+        await store(ns, { k: 1 });
+        await logIn('bob', `browse?ns=${ns}`);
+        await person.edit('k', '2');
+        const write = await holdSave();
+        await write.fetch({ postData: { ...write.request().postDataJSON(), effectiveAt: new Date(Date.now() + 3_600_000) } });
+        const { pending } = await cluster.api('GET pending');
+        await cluster.api(`DELETE pending/${pending[0].id}`);
+        await reload();
+        await isTold('Your save went through, but its schedule was cancelled.');
+    });
+
+    test('offers no undo on the first page for what is undone', async () => {
+        const ns = 'prod/acme/undone';
+        await store(ns, { k: 1 });
+        const { revision } = await store(ns, { k: 2 });
+        await logIn('bob', 'browse');
+        const undoOf = (commit) => person.page.getByRole('link', { name: `Undo revision ${commit}`, exact: true });
+        await undoOf(revision).waitFor();
+        const undo = await cluster.api(`POST reverts/${ns}?revision=${revision}`);
+        await undoOf(undo.revision).waitFor();
+        await undoOf(revision).waitFor({ state: 'detached' });
+    });
+
     test('says of a revision that it was saved only if it was', async () => {
         const ns = 'prod/acme/dropped';
         const { revision } = await store(ns, { size: 1 });

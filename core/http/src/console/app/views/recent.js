@@ -99,10 +99,14 @@ const historyLink = (ns) => (ns.endsWith('*') ? 'All namespaces' : ns && link(ns
 
 /** Only if the user can do it. @param {{commit: Commit}} props */
 function Undo({ commit: { revision, changes, cannotUndo, movesByNamespace: moves = {} } }) {
-    const values = changes.filter(isChangedValue).map(({ namespace }) => namespace);
-    const names = cannotUndo ? [] : [...new Set([...values, ...Object.keys(moves)])];
+    const values = changes.filter(isChangedValue);
+    const names = cannotUndo ? [] : [...new Set([...values.map(({ namespace }) => namespace), ...Object.keys(moves)])];
+    // Of several changes, a rollback may have undone only some.
+    const isSingle = names.length === 1 && values.length <= 1;
+    const own = useApi('History', isSingle ? 'history/-' : '', { query: { namespaceName: names[0], last: 1, upTo: revision } });
+    const isLeft = !isSingle || own.error || own.data?.commits.every(({ rolledBackBy }) => !rolledBackBy);
     const query = { namespace: names.slice(0, CHECKED_NAMESPACES_MAX), right: 'WRITE' };
     const { data } = useApi('MissingRight', names.length > 0 ? 'rights' : '', { query });
     const href = address('undo', { ns: names[0], revision });
-    return data && !data.missing ? h('a', { href, 'aria-label': `Undo revision ${revision}` }, 'Undo') : null;
+    return isLeft && data && !data.missing ? h('a', { href, 'aria-label': `Undo revision ${revision}` }, 'Undo') : null;
 }
