@@ -376,6 +376,13 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- Tables for random numbers, and French messages. Atomix uses only DescriptiveStatistics. -->
+                  <artifact>org.apache.commons:commons-math3</artifact>
+                  <excludes>
+                    <exclude>assets/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <!-- Atomix's own network and membership, see SECURITY.md. -->
                   <artifact>io.atomix:atomix-cluster</artifact>
                   <excludes>
