@@ -92,7 +92,9 @@ function Login() {
             field('Token', { name: 'token', type: 'password', required: true, pattern: '[ -~]+' }),
             submit('Log in with this token'),
         ),
-        muted('Paste an access token, or a line of one of the node’s token files. It stays in this tab.'),
+        muted(
+            'Paste an access token, or a line of one of the node’s token files. It stays in this tab. If the node printed a link at its last start, open that.',
+        ),
     );
 }
 

@@ -133,6 +133,23 @@ describe('the past', { timeout: 600_000 }, () => {
         assert.ok(await alice.control('Roll back').isDisabled());
     });
 
+    test('says whose later change an undo overwrites, and calls it no rollback of the namespace', async () => {
+        await store('acme/later', { timeout: 1, 'hosts[0]': 'same', 'hosts[1]': 'old' });
+        const revision = await store('acme/later', { timeout: 2 });
+        const later = await store('acme/later', { timeout: 3 });
+        const changes = ['same', 'new'].map((value, i) => ({ namespace: 'acme/later', key: `hosts[${i}]`, value }));
+        await cluster.api('POST transactions', { changes });
+        await alice.open(`undo?ns=acme/later&revision=${revision}`);
+        await alice.sees(`Overwrites revision ${later} of user:root`);
+        await alice.click('Undo');
+        await alice.sees('Saved as');
+        await alice.open('browse');
+        await alice.sees(`these keys rolled backto revision ${revision - 1}`);
+        await alice.open('history?ns=acme/later');
+        await alice.sees(`restores values of revision ${revision - 1}`, 'hosts[1]oldnew');
+        assert.doesNotMatch(await alice.page.locator('main').textContent(), /samesame/);
+    });
+
     test('calls an unknown namespace unknown', async () => {
         for (const view of ['history?ns=acme/typo', 'difference?ns=acme/typo&from=2', 'rollback?ns=acme/typo&to=2']) {
             await alice.open(view);

@@ -53,7 +53,10 @@ export function eventParts({ what, key, before, after }, reveal) {
         case 'candidate':
             return [keyName(key), badge('info', 'tried in a rollout'), after === '(remove)' ? 'its removal' : value(key, after, reveal)];
         case 'rollback':
-            return [badge('info', 'rolled back'), after?.replace(/^to=(\d+).*/, 'to revision $1')];
+            return [
+                badge('info', after?.includes(' keys=') ? 'these keys rolled back' : 'rolled back'),
+                after?.replace(/^to=(\d+).*/, 'to revision $1'),
+            ];
         case 'order':
             return [badge('info', 'order changed')];
         case 'compaction':

@@ -5,6 +5,7 @@ import { Problem } from '../problem.js';
 import { useApi, useMissingGrant } from '../reading.js';
 import { Changes, isEmpty } from '../changes.js';
 import { toMoment, toTyped } from '../moments.js';
+import { hasMask } from '../draft.js';
 import { isOfProposal } from '../proposals/names.js';
 import { withoutMark } from '../save.js';
 import { Form, NOT_BLANK, all, badge, field, go, link, loaded, muted, note, pages, row, some, submit, time } from '../ui.js';
@@ -53,6 +54,7 @@ export function History({ at }) {
                 h('h2', null, `Revision ${made.revision}`),
                 made.author,
                 muted(time(made.time)),
+                commit?.rollbackTo !== undefined && badge('info', `restores values of revision ${commit.rollbackTo}`),
                 commit?.rolledBackBy && badge('info', `undone by ${commit.rolledBackBy}`),
                 isDrop ? badge('bad', 'schedule dropped') : scheduleBadges(schedules),
             ),
@@ -60,7 +62,7 @@ export function History({ at }) {
             schedules.map((schedule) => row(h('div', null, scheduleDetails(schedule, merged.reveal)))),
             isDrop && schedules.length === 0 && dropped(droppedKeys),
             commit?.brokenRules?.map((rule) => h('p', null, 'It broke the rule ', keyName(rule), '.')),
-            commit && !isDrop && [h(Changes, { difference: commit, reveal: page.reveal }), actions(commit)],
+            commit && !isDrop && [h(Changes, { difference: withoutEqualItems(commit), reveal: page.reveal }), actions(commit)],
         );
     }
     const nothing = merged.next
@@ -78,6 +80,12 @@ export function History({ at }) {
             pages('history', at, 'upTo', merged.next),
         ]),
     );
+}
+
+/** A list is saved whole, so some of its items may have the value that they had. @param {Commit} commit */
+function withoutEqualItems(commit) {
+    const changes = commit.changes.filter(({ key, before, after }) => !key.includes('[') || before !== after || hasMask(after ?? ''));
+    return { ...commit, changes };
 }
 
 /** @param {string[]} keys */

@@ -1,7 +1,8 @@
 // The ways back: a namespace or key to an earlier moment, or one commit in all its namespaces.
 import { h, useRef, useState } from '../preact.js';
+import { send } from '../api.js';
 import { Problem } from '../problem.js';
-import { useApi } from '../reading.js';
+import { useApi, useReading } from '../reading.js';
 import { differences, isEmpty } from '../changes.js';
 import { toTyped } from '../moments.js';
 import { save } from '../save.js';
@@ -10,6 +11,10 @@ import { verdict } from '../values.js';
 import { useWork } from '../work.js';
 import { WithoutBelow } from './history.js';
 import { IfKnown } from './unknown.js';
+
+/** Where an undo looks for the authors of later changes. Its preview shows all values. */
+const LATER_PAGE = { last: 100, pageBytes: 200_000 };
+const LATER_NAMESPACES_MAX = 10;
 
 /** @param {import('../ui.js').ViewProps} props */
 export function Rollback({ at: { ns, key, to } }) {
@@ -61,6 +66,27 @@ function UndoWhole({ ns, revision, from }) {
     return h('a', { href, onClick }, `Undo revision ${revision} whole`);
 }
 
+/**
+ * Returns the remark for a row whose key was changed after the commit that is undone.
+ * @param {string[]} namespaces @param {unknown} undone its revision, or nothing in a rollback
+ */
+function useLaterChanges(namespaces, undone) {
+    /** @param {string} namespaceName */
+    async function laterChanges(namespaceName) {
+        const { commits } = await send('History', 'history/-', { query: { namespaceName, ...LATER_PAGE } });
+        return commits
+            .filter(({ revision }) => revision > Number(undone))
+            .flatMap(({ revision, author, changes }) => changes.map(({ key }) => ({ namespaceName, key, revision, author })));
+    }
+    const read = async () => (await Promise.all(namespaces.slice(0, LATER_NAMESPACES_MAX).map(laterChanges))).flat().reverse();
+    const { data = [] } = useReading(JSON.stringify([namespaces, undone]), undone ? read : undefined);
+    const newest = new Map(data.map((change) => [`${change.namespaceName}\n${change.key}`, change]));
+    return (/** @type {string} */ namespace, /** @type {string} */ key) => {
+        const later = newest.get(`${namespace}\n${key}`);
+        return later && note('warn', `Overwrites revision ${later.revision} of ${later.author}`);
+    };
+}
+
 /** @param {{ns: string, place: string, action: string, path: string, query?: Query, body?: Api['Rollback']}} props */
 function Preview({ ns, place, action, path, query, body }) {
     const request = { method: 'POST', query: { ...query, namespaceName: ns }, body };
@@ -75,6 +101,7 @@ function Preview({ ns, place, action, path, query, body }) {
         seen.current = tried.data;
     }
     const changed = tried.data?.differences.filter((each) => !isEmpty(each)).map(({ namespace }) => namespace) ?? [];
+    const remark = useLaterChanges(changed, query?.revision);
     const isNeedless = tried.data?.accepted && changed.length === 0;
     const needless = h(IfKnown, { ns }, note('info', 'There is nothing to do: the values are like this already.'));
     async function onSubmit() {
@@ -93,7 +120,16 @@ function Preview({ ns, place, action, path, query, body }) {
     return all(
         progress
             ? note('warn', progress)
-            : loaded(tried, (data) => (isNeedless ? needless : [differences(data.differences, tried.reveal), verdict(data)])),
+            : loaded(tried, (data) =>
+                  isNeedless
+                      ? needless
+                      : [
+                            differences(data.differences, tried.reveal, undefined, remark),
+                            verdict(data),
+                            Boolean(data.warnings?.length) &&
+                                muted('A way back is not refused for a warning. The advice is for afterwards.'),
+                        ],
+              ),
         h(Form, { onSubmit }, reasonField(reason, setReason), submit(action, !tried.data?.accepted || isNeedless)),
     );
 }

@@ -52,7 +52,10 @@ final class YamlEvents {
             Position at = mark.map(YamlEvents::at).orElse(last);
             requireIndentation(at);
             requireQuotes(at);
-            throw source.failure(at, expected(withoutTag(e.getProblem())) + context);
+            throw source.failure(
+                    at,
+                    expected(withoutTag(e.getProblem())) + context
+                            + "; check the quotes and the indentation here and above");
         } catch (ReaderException e) {
             // The engine counts code points here; a text without supplementary characters is the common case.
             int index = source.text().offsetByCodePoints(0, Math.min(e.getPosition(), codePoints()));
