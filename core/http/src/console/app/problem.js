@@ -37,7 +37,7 @@ function limitExceeded({ limit = '', max = 0, actual = 0, detail }) {
 /** @param {Api['Problem']} refusal */
 const changedMeanwhile = ({ namespace, key, detail }) =>
     namespace
-        ? `Somebody has changed ${key ? `${key} in ` : ''}${namespace} meanwhile. Nothing was overwritten. Check this page, and try again.`
+        ? `Somebody has changed ${key ?? 'values or rollouts'} meanwhile, in ${namespace}. Nothing was overwritten. Check this page, and try again.`
         : detail;
 
 /** For the other types, the node's text says what is wrong with the user's input. @type {Record<string, (refusal: Api['Problem']) => string>} */

@@ -43,7 +43,7 @@ export async function save({ path, namespace, reason, ...options }, report) {
         return saved;
     } catch (error) {
         refresh();
-        if (Problem.is(error, 'lost', 'outcome-unknown', 'internal')) {
+        if (Problem.isOutcomeUnknown(error)) {
             attempt.set({ ...made, state: 'unknown' });
             return outcome(report);
         }

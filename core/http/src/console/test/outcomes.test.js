@@ -172,7 +172,7 @@ describe('the console', { timeout: 600_000 }, () => {
         const { position: base } = await cluster.api('GET head');
         const changes = Array.from({ length: 1201 }, (_, i) => ({ namespace: 'prod/acme/many', key: `k${i}`, value: '1', base }));
         await person.page.evaluate(async (list) => (await import('./draft.js')).setDraft(list), changes);
-        await person.sees('One save may have at most 1,024 changes, not 1,201. Take some changes out');
+        await person.sees('One save takes at most 1,024 changes, and this draft has 1,201', 'You can save it in parts');
     });
 
     test('follows a save without a majority to other pages and over a reload', async () => {
