@@ -69,9 +69,7 @@ public abstract class ClusterCommand extends ProgramCommand {
             if (needsSync()) {
                 cluster.syncOnce();
             }
-            namespaces().stream()
-                    .filter(cluster::isUnknown)
-                    .forEach(namespace -> program().warn(unknown(namespace)));
+            namespaces().forEach(cluster::warnIfUnknown);
             Report report = isDecrypting() ? runWithKeys(cluster) : run(cluster);
             program().print(report);
             if (isLeaderless(cluster)) {
@@ -117,10 +115,10 @@ public abstract class ClusterCommand extends ProgramCommand {
         }
     }
 
-    /** A failure here is ignored: the command has already finished. */
+    /** Only a leader answers a sync. A failure here is ignored: the command has already finished. */
     private static boolean isLeaderless(ClusterClient cluster) {
         try {
-            return cluster.head().leader().isEmpty();
+            return !cluster.isSynced() && cluster.head().leader().isEmpty();
         } catch (Problem | RefusedException | InvalidTokenException e) {
             return false;
         }

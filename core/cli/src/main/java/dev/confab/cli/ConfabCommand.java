@@ -47,6 +47,7 @@ public final class ConfabCommand {
     private final Console console;
     private final Map<String, String> environment;
     private final Set<String> warnedAhead = new HashSet<>();
+    private @Nullable ConnectionSettings settings;
     private @Nullable KeyFiles keyFiles;
 
     @Mixin
@@ -117,9 +118,12 @@ public final class ConfabCommand {
         return connectionOptions.timeout(environment, this::warn);
     }
 
-    /** How the cluster is reached, by the options, the environment and the file. */
+    /** How the cluster is reached, by the options, the environment and the file, which is read once. */
     public ConnectionSettings settings() {
-        return connectionOptions.settings(environment);
+        if (settings == null) {
+            settings = connectionOptions.settings(environment);
+        }
+        return settings;
     }
 
     /** @throws IllegalArgumentException if it is not said where the cluster is, or how to be let in */
@@ -166,7 +170,7 @@ public final class ConfabCommand {
 
     /** As a member that joins: it gets all that is committed, or without a leader what there is. */
     private void catchUp(ClusterClient cluster) {
-        HeadView head = cluster.head();
+        HeadView head = cluster.headPreferringSync();
         requireCluster(head.cluster());
         if (head.leader().isPresent() && !cluster.trySync()) {
             warn(

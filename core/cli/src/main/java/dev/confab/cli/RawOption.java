@@ -29,7 +29,7 @@ public final class RawOption {
 
     private static IntConsumer sizeCheck(ClusterClient cluster, String key) {
         return size -> {
-            long max = cluster.head().valueBytesMax();
+            long max = cluster.lastHead().valueBytesMax();
             if (size > max) {
                 throw new RefusedException(Limit.VALUE_BYTES + " allows at most " + max + ", and the value of " + key
                         + " has " + size + " bytes or more; make it smaller or split it");

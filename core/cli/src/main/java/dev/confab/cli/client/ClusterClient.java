@@ -1,5 +1,6 @@
 package dev.confab.cli.client;
 
+import dev.confab.cli.ClusterCommand;
 import dev.confab.cli.ConfabCommand;
 import dev.confab.cli.Failure;
 import dev.confab.cli.WarningFilter;
@@ -58,13 +59,17 @@ public final class ClusterClient implements ClusterReader {
     /** The size of the pages in which long lists are read. */
     public static final int PAGE_BYTES = 1 << 20;
 
+    static final String PREFERENCE_APPLIED = "Preference-Applied";
+
     private static final int PAGE_COMMITS = 1_000;
 
     private final Endpoint endpoint;
     private final ConfabCommand program;
     private @Nullable Map<String, PublicSealKey> seals;
     private Waiver waiver = Waiver.NONE;
+    private @Nullable HeadView lastHead;
     private boolean isSynced;
+    private boolean hasWrittenSinceSync;
     private boolean hasAwaitedHistory;
     private @Nullable Problem missedSync;
     private boolean hasSaidThatKeysNeedAMember;
@@ -115,6 +120,7 @@ public final class ClusterClient implements ClusterReader {
         if (missedSync != null && request.isWrite()) {
             throw nothingWritten();
         }
+        hasWrittenSinceSync |= request.isWrite();
         Response response = endpoint.send(request);
         if (response.status() >= 400) {
             Problem problem = Problem.read(JsonObject.parse(response.text()));
@@ -170,13 +176,33 @@ public final class ClusterClient implements ClusterReader {
         return problem;
     }
 
-    /** Waits until the node has all that was committed; throws a {@link Problem} if that takes longer than the command's timeout. */
+    /** As {@link #head}, and syncs with the same request if the node can do so at once. One of 0.10.0 cannot. */
+    public HeadView headPreferringSync() {
+        Response response = exchange(ApiRequest.get("head").withHeader("prefer", "sync"));
+        isSynced |= "sync".equals(response.headers().get(PREFERENCE_APPLIED));
+        return remember(response);
+    }
+
+    /** Whether a leader has confirmed that the node had all that was committed before the command. */
+    public boolean isSynced() {
+        return isSynced;
+    }
+
+    /** As {@link #syncAgain}, unless this client has synced and tried no write since. */
     public void sync() {
+        if (!isSynced || hasWrittenSinceSync || missedSync != null) {
+            syncAgain();
+        }
+    }
+
+    /** Waits until the node has all that was committed; throws a {@link Problem} if that takes longer than the command's timeout. */
+    public void syncAgain() {
         if (missedSync != null) {
             throw missedSync;
         }
-        send(ApiRequest.get("head").with("sync", true), HeadView.class);
+        remember(exchange(ApiRequest.get("head").with("sync", true)));
         isSynced = true;
+        hasWrittenSinceSync = false;
     }
 
     /** As {@link #sync}, but returns false at the timeout. Reads then go on, while syncs and writes fail at once: the time is over. */
@@ -317,7 +343,17 @@ public final class ClusterClient implements ClusterReader {
     }
 
     public HeadView head() {
-        return send(ApiRequest.get("head"), HeadView.class);
+        return remember(exchange(ApiRequest.get("head")));
+    }
+
+    /** The head that this client got last; it asks only if it has none. */
+    public HeadView lastHead() {
+        return lastHead != null ? lastHead : head();
+    }
+
+    private HeadView remember(Response head) {
+        lastHead = JsonObject.parse(head.text()).as(HeadView.class);
+        return lastHead;
     }
 
     @Override
@@ -353,6 +389,13 @@ public final class ClusterClient implements ClusterReader {
                 throw e;
             }
             return Optional.empty();
+        }
+    }
+
+    /** Warns if the namespace has had no key so far: its name may be misspelt. */
+    public void warnIfUnknown(String namespace) {
+        if (isUnknown(namespace)) {
+            program.warn(ClusterCommand.unknown(namespace));
         }
     }
 
@@ -404,7 +447,7 @@ public final class ClusterClient implements ClusterReader {
     }
 
     private boolean hasHistory() {
-        return send(ApiRequest.get("head").with("history", true), HeadView.class)
+        return remember(exchange(ApiRequest.get("head").with("history", true)))
                 .history()
                 .orElse(false);
     }

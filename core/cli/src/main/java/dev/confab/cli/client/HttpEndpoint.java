@@ -23,6 +23,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -162,7 +163,9 @@ public final class HttpEndpoint implements Endpoint {
         }
         position = reached.orElse(position);
         Map<String, String> headers = new HashMap<>();
-        answer.headers().firstValue("Confab-Connection").ifPresent(value -> headers.put("Confab-Connection", value));
+        for (String name : List.of("Confab-Connection", ClusterClient.PREFERENCE_APPLIED)) {
+            answer.headers().firstValue(name).ifPresent(value -> headers.put(name, value));
+        }
         return new Response(answer.statusCode(), headers, answer.body());
     }
 

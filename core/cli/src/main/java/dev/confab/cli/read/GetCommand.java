@@ -14,6 +14,7 @@ import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.api.message.ValueMessages.KeyView;
 import dev.confab.internal.api.message.ValueMessages.ListedNamespace;
 import dev.confab.internal.api.message.ValueMessages.NamespacePage;
+import dev.confab.internal.api.message.ValueMessages.NamespaceView;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.ShellLine;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,6 +59,12 @@ public final class GetCommand extends ClusterCommand {
         if (isRaw && key == null) {
             throw new IllegalArgumentException("--raw prints one value; give NAMESPACE and KEY, or leave it out");
         }
+    }
+
+    /** None, because a value that is found shows that its namespace exists. */
+    @Override
+    protected List<String> namespaces() {
+        return List.of();
     }
 
     @Override
@@ -96,9 +104,15 @@ public final class GetCommand extends ClusterCommand {
 
     private Report keys(ClusterClient cluster, String name) {
         Table table = new Table("KEY", "VALUE");
-        Map<String, String> values =
-                program().isTextOnTerminal() ? new LinkedHashMap<>(cluster.valuesInOrder(name)) : cluster.values(name);
-        Secrets secrets = secretsOption.of(cluster.sealKey(name).isPresent());
+        Optional<NamespaceView> found =
+                cluster.find(ApiRequest.inNamespace("GET", "namespaces", name), NamespaceView.class);
+        if (found.isEmpty()) {
+            program().warn(unknown(name));
+        }
+        Map<String, String> values = program().isTextOnTerminal() ? new LinkedHashMap<>() : new TreeMap<>();
+        found.map(NamespaceView::valuesInOrder).ifPresent(values::putAll);
+        Secrets secrets = secretsOption.of(found.map(NamespaceView::sealed)
+                .orElseGet(() -> cluster.sealKey(name).isPresent()));
         values.forEach((key, stored) -> table.row(
                 key,
                 secrets.shown(key, secrets == Secrets.ALL ? program().keyFiles().open(name, key, stored) : stored)));
@@ -124,7 +138,7 @@ public final class GetCommand extends ClusterCommand {
         KeyView found = Optional.of(key)
                 .filter(given -> !given.isEmpty())
                 .flatMap(given -> cluster.find(ApiRequest.inNamespace("GET", "keys", name, given), KeyView.class))
-                .orElseThrow(() -> new RefusedException(name + " has no key " + key + listAdvice(cluster, name, key)));
+                .orElseThrow(() -> noKey(cluster, name, key));
         String value = found.sealed() ? program().keyFiles().open(name, key, found.value()) : found.value();
         Map<String, Object> json = Json.copyOf(new KeyView(name, key, value, found.version(), found.revision(), false));
         Optional<String> keyId = found.sealed() ? PublicSealKey.idOf(value) : Optional.empty();
@@ -136,6 +150,11 @@ public final class GetCommand extends ClusterCommand {
         json.putAll(Json.object("sealed", true, "keyId", keyId));
         program().complain(Escapes.line(key + " of " + name + " is sealed " + obstacle(keyId.get())));
         return new Report(ExitCode.REFUSED, "", "", json);
+    }
+
+    private static RefusedException noKey(ClusterClient cluster, String namespace, String key) {
+        cluster.warnIfUnknown(namespace);
+        return new RefusedException(namespace + " has no key " + key + listAdvice(cluster, namespace, key));
     }
 
     private static String listAdvice(ClusterClient cluster, String namespace, String key) {

@@ -94,7 +94,7 @@ public final class HistoryCommand extends ClusterCommand {
         }
         cluster.awaitHistory();
         if (moment != null) {
-            since.warning(moment, cluster.head().revision(), Instant.now()).ifPresent(program()::warn);
+            since.warning(moment, cluster.lastHead().revision(), Instant.now()).ifPresent(program()::warn);
         }
         HistoryOutput output = new HistoryOutput(program(), layout(), secretsOption);
         HistoryWalk walk = new HistoryWalk(cluster, output, since, filter, commitsMax());

@@ -57,7 +57,7 @@ public final class Approval {
             Preview preview = Preview.of(cluster, write);
             if (isAsked(program, preview.differences())) {
                 show(program, preview);
-                cluster.sync();
+                cluster.syncAgain();
                 return writeApproved(cluster, List.of(namespace), write, preview);
             }
             // Nobody is asked, so the difference is shown once it is known to be the one that was written.

@@ -43,6 +43,12 @@ public final class RemoveCommand extends NamespaceWriteCommand {
         }
     }
 
+    /** A key that is removed shows that its namespace exists. */
+    @Override
+    protected List<String> namespaces() {
+        return isAllKeys ? super.namespaces() : List.of();
+    }
+
     @Override
     protected Report run(ClusterClient cluster) {
         return isAllKeys ? removeAll(cluster) : removeNamed(cluster);
@@ -73,6 +79,10 @@ public final class RemoveCommand extends NamespaceWriteCommand {
                 .toList();
         ApiRequest write = request("POST", "transactions")
                 .withBody(new TransactionBody(List.of(), changes, true, Optional.empty(), Optional.empty()));
-        return report(cluster, approval.write(cluster, namespace, write));
+        Written written = approval.write(cluster, namespace, write);
+        if (written.answer().outcome().equals("unchanged")) {
+            cluster.warnIfUnknown(namespace);
+        }
+        return report(cluster, written);
     }
 }

@@ -55,6 +55,7 @@ final class Call {
     private static final int ENTRY_BYTES = 100;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration PREFERRED_SYNC_MAX = Duration.ofMillis(500);
 
     private static final Pattern CHARSET = Pattern.compile("(?i)(?![^;]*json).*?;\\s*+charset=\"?([^\";\\s]++).*");
 
@@ -84,6 +85,7 @@ final class Call {
     private State state = State.EMPTY;
     private Token position = Token.NOWHERE;
     private boolean isSynced;
+    private boolean hasAppliedPreference;
     private long takenBytes;
     private byte[] body = new byte[0];
 
@@ -217,6 +219,17 @@ final class Call {
                             + "this node could not catch up with a leader in time; try again, or ask another node");
         }
         isSynced = true;
+    }
+
+    /**
+     * Follows {@code Prefer: sync} (RFC 7240) if a leader is known and answers soon. Unlike a parameter, the header does no harm on a node
+     * that does not know it. The answer says whether it was followed.
+     */
+    void syncIfPreferred() {
+        hasAppliedPreference =
+                request.header("prefer").filter("sync"::equalsIgnoreCase).isPresent()
+                        && confab().leader().isPresent()
+                        && trySync(PREFERRED_SYNC_MAX);
     }
 
     /**
@@ -541,7 +554,8 @@ final class Call {
 
     /** Adds how far the node was, and whether it is in touch with the cluster. */
     Response withHeaders(Response response) {
-        return response.with("Confab-Position", position.toString())
+        return (hasAppliedPreference ? response.with("Preference-Applied", "sync") : response)
+                .with("Confab-Position", position.toString())
                 .with(
                         "Confab-Connection",
                         node().nodeHealth().connection().name().toLowerCase(Locale.ROOT));

@@ -28,6 +28,8 @@ final class NodeOperations {
     static Record head(Call call) {
         if (call.query().is("sync")) {
             call.sync();
+        } else {
+            call.syncIfPreferred();
         }
         Boolean hasHistory = call.query().is("history") ? awaitHistory(call) : null;
         call.refresh();
