@@ -1,9 +1,11 @@
 package dev.confab.internal.history;
 
 import dev.confab.internal.state.State;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.AbstractList;
@@ -20,11 +22,17 @@ final class BackupParts extends AbstractList<byte[]> {
 
     private static final int HEAP_BYTES_MAX = 1 << 20;
     private static final int SPOOL_BYTES_MAX = 1 << 30; // of one file, since offsets are ints
+    private static final int BATCH_BYTES = 1 << 16;
 
     private final List<RecordLocation> locations = new ArrayList<>();
+
+    /** The last locations, which wait on the heap until they are worth a write. */
+    private final List<RecordLocation.Kept> batch = new ArrayList<>();
+
     private final RecordReader files = new RecordReader();
     private @Nullable Path spool;
     private long spooledBytes;
+    private long batchBytes;
 
     /** Adds a record of the history. */
     void pin(RecordLocation location) throws IOException {
@@ -32,28 +40,53 @@ final class BackupParts extends AbstractList<byte[]> {
             files.channel(filed.file());
         }
         locations.add(location);
+        startBatch();
     }
 
-    /** Adds a part to a temporary file in that directory. It stays on the heap if the backup is small or the directory read-only. */
+    /**
+     * Adds a part to a temporary file in that directory. It stays on the heap if the backup is small or the directory read-only, and so do
+     * the last parts that fill no batch.
+     */
     void spool(byte[] part, Path directory) throws IOException {
         RecordLocation.Kept kept = new RecordLocation.Kept(part);
+        locations.add(kept);
         spooledBytes += part.length;
-        if (spool == null
-                ? spooledBytes > HEAP_BYTES_MAX && Files.isWritable(directory)
-                : files.channel(spool).size() > SPOOL_BYTES_MAX) {
+        if (spool == null && spooledBytes > HEAP_BYTES_MAX && Files.isWritable(directory)) {
             spool = files.openTemporary(directory);
         }
         if (spool == null) {
-            locations.add(kept);
             return;
         }
-        int offset = (int) files.channel(spool).position() + SegmentFile.RECORD_HEADER_BYTES;
+        batch.add(kept);
+        batchBytes += SegmentFile.RECORD_HEADER_BYTES + part.length;
+        if (batchBytes >= BATCH_BYTES) {
+            if (files.channel(spool).size() > SPOOL_BYTES_MAX) {
+                spool = files.openTemporary(directory);
+            }
+            writeBatch(spool, directory);
+        }
+    }
+
+    private void writeBatch(Path file, Path directory) throws IOException {
+        FileChannel channel = files.channel(file);
+        int offset = (int) channel.position();
         try {
-            SegmentFile.write(List.of(kept), Channels.newOutputStream(files.channel(spool)));
+            SegmentFile.write(batch, new BufferedOutputStream(Channels.newOutputStream(channel), BATCH_BYTES));
         } catch (IOException e) {
             throw new IOException("no room for a temporary copy in " + directory + "; free space there", e);
         }
-        locations.add(new RecordLocation.Filed(spool, offset, part.length));
+        int index = locations.size() - batch.size();
+        for (RecordLocation.Kept written : batch) {
+            offset += SegmentFile.RECORD_HEADER_BYTES;
+            locations.set(index++, new RecordLocation.Filed(file, offset, written.length()));
+            offset += written.length();
+        }
+        startBatch();
+    }
+
+    private void startBatch() {
+        batch.clear();
+        batchBytes = 0;
     }
 
     /** As {@link #spool}, for a node whose heap is too small for its history. */
@@ -68,6 +101,7 @@ final class BackupParts extends AbstractList<byte[]> {
     /** Reverses the order of the parts so far. */
     void reverse() {
         Collections.reverse(locations);
+        startBatch();
     }
 
     @Override
