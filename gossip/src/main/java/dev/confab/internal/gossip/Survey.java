@@ -74,7 +74,7 @@ public final class Survey implements Steppable {
     }
 
     /**
-     * Asks those nodes, among which this one may be.
+     * Asks those nodes, among which this one may be. The first requests go out at once.
      *
      * @param onAnswer called on the loop; an answer for which it throws a {@link MalformedException} counts as none
      * @return a future that completes on the loop, when all have answered, failed or timed out. A node without a handler counts as silent
@@ -92,6 +92,7 @@ public final class Survey implements Steppable {
         }
         Round round = new Round(nodes, subject, question, handler);
         rounds.add(round);
+        round.askSome();
         return round.done;
     }
 
@@ -118,6 +119,7 @@ public final class Survey implements Steppable {
         private final AnswerHandler handler;
         private final Set<PeerId> handshaking = new HashSet<>();
         private final CompletableFuture<Void> done = new CompletableFuture<>();
+        private final long beginNanos = nanoTime.getAsLong();
         private int unanswered;
         private long endNanos;
 
@@ -130,14 +132,20 @@ public final class Survey implements Steppable {
         }
 
         void onTick() {
+            if (nanoTime.getAsLong() - beginNanos >= Stepper.TICK_NANOS) { // the first requests count as one tick's
+                askSome();
+            }
+            if (unasked.isEmpty() && nanoTime.getAsLong() - endNanos >= 0) {
+                done.complete(null);
+            }
+        }
+
+        void askSome() {
             // TLS handshakes are costly, so their requests count in each tick until they end or are overdue.
             int counted = nanoTime.getAsLong() - endNanos < 0 ? handshaking.size() : 0;
             for (int i = counted; i < REQUESTS_PER_TICK && !unasked.isEmpty(); i++) {
                 endNanos = nanoTime.getAsLong() + ROUND_NANOS_MAX;
                 send(unasked.remove().member());
-            }
-            if (unasked.isEmpty() && nanoTime.getAsLong() - endNanos >= 0) {
-                done.complete(null);
             }
         }
 

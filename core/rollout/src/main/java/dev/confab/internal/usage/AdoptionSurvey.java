@@ -28,7 +28,10 @@ import java.util.function.Predicate;
 public final class AdoptionSurvey {
 
     private static final String SUBJECT = "revision.applied";
-    private static final Duration PAUSE_MIN = Duration.ofMillis(50);
+
+    /** The first question may overtake the commit or its listeners. The pauses triple, so that a fleet is not asked often. */
+    private static final Duration PAUSE_MIN = Duration.ofMillis(5);
+
     private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
 
     private final NodeContext context;
@@ -137,7 +140,7 @@ public final class AdoptionSurvey {
                             context.threads()
                                     .later(
                                             pause,
-                                            () -> ask(Collections.min(List.of(pause.multipliedBy(2), PAUSE_MAX))));
+                                            () -> ask(Collections.min(List.of(pause.multipliedBy(3), PAUSE_MAX))));
                         }
                     });
         }

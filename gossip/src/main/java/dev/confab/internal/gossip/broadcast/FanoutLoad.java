@@ -23,8 +23,14 @@ final class FanoutLoad {
 
     static final long VOTER_WINDOW_NANOS = 100_000_000L;
 
+    /** All places together send last pieces no faster than a voter answers. */
+    static final int PLACE_BYTES_PER_WINDOW = VOTER_BYTES_MAX / FAR_MAX;
+
     private final long servedNanos;
+
+    /** The peers that are far behind and have a place here, each with the time at which it ends. */
     private final Map<PeerId, Long> served = new LinkedHashMap<>();
+
     private final Set<PeerId> sentAway = new LinkedHashSet<>();
     private int copies;
     private long copiesEndNanos;
@@ -69,7 +75,7 @@ final class FanoutLoad {
 
     /** Whether a peer that is far behind may be served here and now. */
     boolean serves(PeerId peer, boolean hasOthers, long nowNanos) {
-        served.values().removeIf(last -> nowNanos - last > servedNanos);
+        served.values().removeIf(end -> nowNanos - end > 0);
         boolean isBegun = served.remove(peer) != null;
         boolean isSentAway = !isBegun && isOrigin && hasOthers && sentAway.add(peer);
         BoundedSets.trim(sentAway, PushPeers.PEERS_MAX);
@@ -77,7 +83,20 @@ final class FanoutLoad {
             return false;
         }
         sentAway.remove(peer);
-        served.put(peer, nowNanos);
+        served.put(peer, nowNanos + servedNanos);
         return true;
+    }
+
+    boolean hasPlace(PeerId peer, long nowNanos) {
+        Long endNanos = served.get(peer);
+        return endNanos != null && nowNanos - endNanos <= 0;
+    }
+
+    /**
+     * Frees the peer's place as soon as its last piece has had time to leave. If it were free at once, a crowd in which each needs a
+     * single piece would be served all at the same time.
+     */
+    void sentLastPiece(PeerId peer, long bytes, long nowNanos) {
+        served.replace(peer, nowNanos + Math.min(servedNanos, bytes * VOTER_WINDOW_NANOS / PLACE_BYTES_PER_WINDOW));
     }
 }

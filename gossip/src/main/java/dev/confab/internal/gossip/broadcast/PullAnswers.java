@@ -56,10 +56,12 @@ final class PullAnswers {
     BroadcastMessage answer(Sender from, BroadcastMessage.PullChunk pull, long nowNanos) {
         if (trust != null && from.wantsSignatures()) {
             return trust.isVoter()
-                    ? asVoter(pull.request(), () -> chunk(pull, nowNanos), nowNanos)
+                    ? asVoter(pull.request(), () -> chunk(from.node(), pull, nowNanos), nowNanos)
                     : new BroadcastMessage.Later(pull.request());
         }
-        return serves(from.node(), nowNanos) ? chunk(pull, nowNanos) : new BroadcastMessage.Later(pull.request());
+        return serves(from.node(), nowNanos)
+                ? chunk(from.node(), pull, nowNanos)
+                : new BroadcastMessage.Later(pull.request());
     }
 
     void onTick(long nowNanos) {
@@ -90,14 +92,17 @@ final class PullAnswers {
         List<Entry> signed = signatures.signedPart(
                 entriesAfter(pull.have(), pull.bytesMax(), false).orElse(List.of()));
         return !signed.isEmpty() && serves(from, pull, nowNanos)
-                ? signatures.attachTo(new BroadcastMessage.Range(pull.request(), log.head(), signed))
+                ? signatures.attachTo(range(from, pull, signed, nowNanos))
                 : new BroadcastMessage.Later(pull.request());
     }
 
     /** A snapshot that is gone is answered by another one, as if nothing were there yet. */
-    private BroadcastMessage chunk(BroadcastMessage.PullChunk pull, long nowNanos) {
+    private BroadcastMessage chunk(PeerId from, BroadcastMessage.PullChunk pull, long nowNanos) {
         BroadcastMessage.Chunk chunk = snapshots.chunk(pull, nowNanos);
         if (chunk != null) {
+            if (pull.index() == pull.label().chunks() - 1 && pull.label().head().equals(log.head())) {
+                fanoutLoad.sentLastPiece(from, chunk.bytes().length, nowNanos);
+            }
             return chunk;
         }
         return pull.have().isBehind(log.head())
@@ -105,8 +110,19 @@ final class PullAnswers {
                 : new BroadcastMessage.Range(pull.request(), log.head(), List.of());
     }
 
+    private BroadcastMessage.Range range(PeerId to, BroadcastMessage.Pull pull, List<Entry> entries, long nowNanos) {
+        BroadcastMessage.Range range = new BroadcastMessage.Range(pull.request(), log.head(), entries);
+        if (entries.get(entries.size() - 1).head().equals(log.head())) {
+            fanoutLoad.sentLastPiece(to, range.bytes(), nowNanos);
+        }
+        return range;
+    }
+
+    /** The few entries after a snapshot are part of the download. */
     private boolean serves(PeerId from, BroadcastMessage.Pull pull, long nowNanos) {
-        return Distance.isNear(pull.have(), log.head()) ? fanoutLoad.takesOneMore(nowNanos) : serves(from, nowNanos);
+        return Distance.isNear(pull.have(), log.head()) && !fanoutLoad.hasPlace(from, nowNanos)
+                ? fanoutLoad.takesOneMore(nowNanos)
+                : serves(from, nowNanos);
     }
 
     /** With two nodes there is nobody else to ask. */
@@ -117,7 +133,7 @@ final class PullAnswers {
     private BroadcastMessage following(Sender from, BroadcastMessage.Pull pull, long nowNanos) {
         Head have = pull.have();
         return entriesAfter(have, pull.bytesMax(), true)
-                .<BroadcastMessage>map(entries -> new BroadcastMessage.Range(pull.request(), log.head(), entries))
+                .<BroadcastMessage>map(entries -> range(from.node(), pull, entries, nowNanos))
                 .orElseGet(() -> new BroadcastMessage.SnapshotOffer(pull.request(), snapshots.offer(have, nowNanos)));
     }
 

@@ -286,6 +286,58 @@ class BroadcastTest implements PlainHost, EntryLog, Links {
     }
 
     @Test
+    void shouldFreeAPlaceWhenTheLastEntriesHaveHadTimeToLeave() {
+        head = head(2, 0);
+        history = List.of(new Entry(head(1, 0), new byte[4]), new Entry(head, new byte[4]));
+        long leaving = 8 * FanoutLoad.VOTER_WINDOW_NANOS / FanoutLoad.PLACE_BYTES_PER_WINDOW;
+        for (int i = 0; i < FanoutLoad.FAR_MAX; i++) {
+            assertThat(pull("far-" + i, Head.EMPTY, 0)).isInstanceOf(Range.class);
+        }
+
+        assertThat(leaving + 1).isLessThan(TIMEOUT);
+        assertThat(pull("next", Head.EMPTY, leaving)).isInstanceOf(Later.class);
+        assertThat(pull("next", Head.EMPTY, leaving + 1)).isInstanceOf(Range.class);
+    }
+
+    @Test
+    void shouldServeASeriesOfSnapshotsWithoutAPause() {
+        head = head(500, 0);
+        for (int i = 0; i < 3 * FanoutLoad.FAR_MAX; i++) {
+            download("far-" + i, i * TIMEOUT / 5);
+        }
+    }
+
+    @Test
+    void shouldCountTheEntriesAfterASnapshotAsPartOfItsDownload() {
+        head = head(500, 0);
+        for (int i = 0; i < BroadcastTree.DIRECT_MAX; i++) {
+            pull("near-" + i, head(499, 0), 0);
+        }
+        SnapshotId label = download("far", 0);
+        head = head(501, 0);
+        history = List.of(new Entry(head, new byte[1]));
+
+        assertThat(pull("other", label.head(), 1)).isInstanceOf(Later.class);
+        assertThat(pull("far", label.head(), 1)).isInstanceOf(Range.class);
+    }
+
+    private SnapshotId download(String peer, long nowNanos) {
+        BroadcastMessage offer = pull(peer, head(1, 0), nowNanos);
+        assertThat(offer).as(peer).isInstanceOf(SnapshotOffer.class);
+        SnapshotId label = ((SnapshotOffer) offer).label();
+        for (int index = 0; index < label.chunks(); index++) {
+            BroadcastMessage wanted = new BroadcastMessage.PullChunk(2, head(1, 0), label, index);
+            assertThat(sent(broadcast.onMessage(PeerId.of(peer), wanted, nowNanos)))
+                    .isInstanceOf(BroadcastMessage.Chunk.class);
+        }
+        return label;
+    }
+
+    private BroadcastMessage pull(String peer, Head have, long nowNanos) {
+        return sent(broadcast.onMessage(PeerId.of(peer), new Pull(1, have, 100), nowNanos));
+    }
+
+    @Test
     void shouldSendNoEntryToMoreThanTenWithinASecond() {
         history = List.of(new Entry(head(5, 0), new byte[1]));
         for (int i = 0; i < BroadcastTree.DIRECT_MAX; i++) {

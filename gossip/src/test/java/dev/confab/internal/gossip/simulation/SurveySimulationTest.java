@@ -118,6 +118,18 @@ final class SurveySimulationTest {
     }
 
     @Test
+    void shouldSendTheFirstRequestsAtOnceAndCountThemAsThoseOfOneTick() {
+        var unused = asker.ask(members(100), "question", new byte[0], (node, answer) -> {});
+        assertThat(requests).isEqualTo(32);
+
+        asker.onTick();
+        assertThat(requests).isEqualTo(32);
+
+        runUntil(() -> network.now() >= Stepper.TICK_NANOS);
+        assertThat(requests).isEqualTo(64);
+    }
+
+    @Test
     void shouldRunFewTlsHandshakesAtOnceButUseOpenConnectionsAtFullSpeed() {
         certificate = "asker";
         IntStream.rangeClosed(1, NODES).forEach(number -> serve(number, "node-" + number));
@@ -218,12 +230,16 @@ final class SurveySimulationTest {
         }
     }
 
-    private void ask(int nodes) {
-        List<MemberView> members = IntStream.rangeClosed(1, nodes)
+    private static List<MemberView> members(int nodes) {
+        return IntStream.rangeClosed(1, nodes)
                 .mapToObj(number -> new MemberView(
                         new Member(PeerId.of("node-" + number), new Address("host", number + 1), 1), null, 0, 0))
                 .toList();
-        CompletableFuture<?> done = asker.ask(members, "question", new byte[0], (node, answer) -> answered.add(node));
+    }
+
+    private void ask(int nodes) {
+        CompletableFuture<?> done =
+                asker.ask(members(nodes), "question", new byte[0], (node, answer) -> answered.add(node));
         runUntil(done::isDone);
     }
 
