@@ -187,10 +187,9 @@ public final class Rollback {
         Map<String, Comparison> rehearsed = context.dryRun(unconditional).differences();
         for (RollbackPart part : all) {
             PastView then = part.then();
-            SortedMap<String, String> now =
-                    part.only(present.namespace(then.name()).toMap());
+            SortedMap<String, String> now = part.only(present.namespace(then.name()));
             Comparison values = new WriteDifferences(present, then.name(), encryption)
-                    .ofRestored(then.toString(), now, part.only(then.toMap()));
+                    .ofRestored(then.toString(), now, part.pastValues());
             Comparison effects = rehearsed.getOrDefault(then.name(), values);
             differences.add(Comparisons.withEffects(values, effects.moves(), effects.expiries()));
         }

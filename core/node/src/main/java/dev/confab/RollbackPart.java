@@ -9,6 +9,7 @@ import dev.confab.internal.state.KeyMoves;
 import dev.confab.internal.state.KeyOrder;
 import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.OrderRecords;
 import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.State;
 import dev.confab.internal.text.NameList;
@@ -38,15 +39,29 @@ record RollbackPart(
         return keys == null;
     }
 
-    /** Returns those of the values that it rolls back. */
-    SortedMap<String, String> only(SortedMap<String, String> values) {
-        SortedMap<String, String> some = new TreeMap<>(values);
-        some.keySet().removeIf(selector().negate());
+    /** Returns those of the values that it rolls back. Single keys are looked up, so their rollback does not read the namespace. */
+    SortedMap<String, String> only(Namespace values) {
+        SortedMap<String, String> some = new TreeMap<>();
+        if (keys != null && keys.stream().allMatch(key -> ListKeys.listOfWhole(key) == null)) {
+            keys.forEach(key -> values.get(key).ifPresent(found -> some.put(key, found.value())));
+        } else {
+            Predicate<String> isSelected = selector();
+            values.forEach((key, found) -> {
+                if (isSelected.test(key)) {
+                    some.put(key, found.value());
+                }
+            });
+        }
         return some;
     }
 
+    /** The stored values that it brings back. */
+    SortedMap<String, String> pastValues() {
+        return only(past().values());
+    }
+
     Assignment values() {
-        SortedMap<String, @Nullable String> values = new TreeMap<>(only(then.toMap()));
+        SortedMap<String, @Nullable String> values = new TreeMap<>(pastValues());
         if (keys != null) {
             keys.forEach(key -> values.putIfAbsent(key, null));
         }
@@ -60,7 +75,10 @@ record RollbackPart(
 
     /** Returns the order that restores the places of the selected keys; empty if they get these places anyway. */
     Optional<Assignment> order(State present) {
-        Set<String> restored = new HashSet<>(only(then.toMap()).keySet());
+        if (OrderRecords.of(present, then.name()).revision() <= then.revision()) {
+            return Optional.empty(); // the same order gives each key the same place, also one that comes back
+        }
+        Set<String> restored = new HashSet<>(pastValues().keySet());
         Set<String> result = new HashSet<>(present.namespace(then.name()).keys());
         result.removeIf(selector());
         result.addAll(restored);

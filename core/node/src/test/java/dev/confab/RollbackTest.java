@@ -10,12 +10,15 @@ import dev.confab.history.HistoryRange;
 import dev.confab.history.PastCommit;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
+import dev.confab.testing.Measured;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,31 @@ final class RollbackTest {
         assertThat(orders.history(ALL).commits().get(0))
                 .returns("alice", PastCommit::author)
                 .returns("too fast", PastCommit::reason);
+    }
+
+    @Test
+    void shouldNotReadTheOtherKeysToRollOneBack() {
+        long few = allocatedByRollbackOfOneKey(orders, 500);
+        long many = allocatedByRollbackOfOneKey(billing, 5_000);
+
+        assertThat(many).isLessThan(few * 3 / 2);
+    }
+
+    /** The least of several dry runs, which build the command and check it on this thread. */
+    private long allocatedByRollbackOfOneKey(ConfigMap map, int keys) {
+        Map<String, String> unsorted = new LinkedHashMap<>();
+        for (int i = keys; i > 0; i--) {
+            unsorted.put("key" + i, "1");
+        }
+        map.importValues(unsorted, ImportMode.REPLACE).join();
+        long good = confab.sync().join();
+        map.put("key7", "2").join();
+        Rollback rollback = confab.rollback().keys(map.name(), "key7").to(good);
+        return LongStream.range(0, 5)
+                .map(run -> Measured.allocatedBytes(
+                        () -> assertThat(rollback.dryRun().differences()).hasSize(1)))
+                .min()
+                .orElseThrow();
     }
 
     @Test
