@@ -337,7 +337,9 @@ paths:
     get:
       operationId: getAudit
       summary: The commits of all namespaces, newest first, with the changes that the caller may read.
-      parameters: [{$ref: '#/components/parameters/last'}, {$ref: '#/components/parameters/upTo'}, {$ref: '#/components/parameters/pageBytes'},
+      parameters: [{name: in, in: query, schema: {type: string},
+                    description: 'Only the commits that change this namespace or one below it, and those that name no namespace. Each comes whole.'},
+                   {$ref: '#/components/parameters/last'}, {$ref: '#/components/parameters/upTo'}, {$ref: '#/components/parameters/pageBytes'},
                    {$ref: '#/components/parameters/IfMatch'},
                    {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:

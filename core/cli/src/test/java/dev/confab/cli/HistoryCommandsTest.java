@@ -3,6 +3,7 @@ package dev.confab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.access.Right;
@@ -15,16 +16,25 @@ import dev.confab.internal.api.message.HistoryMessages.AuditView;
 import dev.confab.internal.api.message.HistoryMessages.AuditedCommit;
 import dev.confab.internal.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -253,6 +263,83 @@ final class HistoryCommandsTest {
 
         assertThat(history.out()).hasLineCount(13);
         assertThat(history.err()).contains("name no namespace; found 1");
+    }
+
+    @Test
+    void shouldReadOnlyTheCommitsOfASubtreeUnlessTheNodeRefusesTheParameter() throws IOException {
+        start(HistoryOptions.DEFAULT);
+        long first = put("prod/orders", 1);
+        IntStream.range(0, 6_000) // more than one request looks through
+                .mapToObj(i -> node.map("staging/app" + i % 20).put("size", Integer.toString(i)))
+                .toList()
+                .forEach(CompletableFuture::join);
+        long label = node.map("prod/orders").label("good").join().revision();
+        long billing = put("prod/billing", 1);
+        put("production", 1);
+        run("put prod/orders size 2 --at " + Instant.now().plusSeconds(3_600));
+        String line = "history --json --in prod --since 0";
+
+        List<String> selecting = new CopyOnWriteArrayList<>();
+        Ended selected = runThroughProxy(line, selecting, false);
+        List<String> refusing = new CopyOnWriteArrayList<>();
+        Ended filtered = runThroughProxy(line, refusing, true);
+
+        assertThat(revisions(selected)).containsExactly(billing, label, first);
+        assertThat(selecting).hasSize(1);
+        assertThat(refusing).hasSizeGreaterThan(6);
+        assertThat(selected.out()).isEqualTo(filtered.out());
+        assertThat(selected.err()).isEqualTo(filtered.err()).contains("found 1");
+        assertThat(revisions(run(as("orders"), line))).containsExactly(label, first);
+    }
+
+    @Test
+    void shouldWarnOfDroppedCommitsOnlyIfTheyAreInTheTimeAskedFor() throws IOException {
+        start(HistoryOptions.DEFAULT.commits(8));
+        long old = put("prod/quiet", 0);
+        IntStream.range(0, 30).forEach(size -> put("staging/busy", size));
+        await().atMost(ShopCluster.PATIENCE)
+                .until(() -> run("history --in prod").err().contains("has dropped commits"));
+        Instant moment = Instant.now();
+        await().until(() -> Instant.now().isAfter(moment.plusMillis(1)));
+        long recent = put("prod/quiet", 1);
+
+        Ended since = run("history --json --in prod --since " + moment);
+
+        assertThat(revisions(since)).containsExactly(recent);
+        assertThat(since.err()).isEmpty();
+        assertThat(run("history --in prod -n 1").err()).isEmpty();
+        assertThat(revisions(run("history --json --in prod"))).containsExactly(recent, old);
+    }
+
+    /** Records the requests for the history, and may refuse their parameter {@code in} as a node of 0.10.0 does. */
+    private Ended runThroughProxy(String line, List<String> requests, boolean isOld) throws IOException {
+        HttpClient client = HttpClient.newHttpClient();
+        HttpServer proxy = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        proxy.createContext("/", exchange -> {
+            String target = exchange.getRequestURI().toString();
+            if (target.startsWith("/v1/history")) {
+                requests.add(target);
+                target = isOld ? target.replace("?in=", "?unknown=") : target;
+            }
+            HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + addresses.get(1) + target))
+                    .header("Authorization", exchange.getRequestHeaders().getFirst("Authorization"))
+                    .build();
+            HttpResponse<byte[]> answer = client.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray())
+                    .join();
+            exchange.getResponseHeaders().putAll(answer.headers().map());
+            exchange.sendResponseHeaders(answer.statusCode(), answer.body().length);
+            exchange.getResponseBody().write(answer.body());
+            exchange.close();
+        });
+        proxy.start();
+        try {
+            Map<String, String> environment = new HashMap<>(as("ann"));
+            environment.put(
+                    "CONFAB_URL", "http://127.0.0.1:" + proxy.getAddress().getPort());
+            return run(environment, line);
+        } finally {
+            proxy.stop(0);
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.confab.cli.read;
 
+import dev.confab.cli.RefusedException;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.history.AuditChange;
@@ -42,6 +43,9 @@ final class HistoryWalk {
     private long withoutNamespace;
     private long newestDropped;
 
+    /** Whether the node selects the commits of a subtree. One of 0.10.0 refuses the parameter. */
+    private boolean canSelect = true;
+
     /** The newest revision that is too old to be asked for. */
     private long end;
 
@@ -77,19 +81,46 @@ final class HistoryWalk {
     /** Reads the commits of that subtree; of all namespaces for null. */
     void readAudit(@Nullable Subtree tree) {
         while (progress == Progress.READING) {
-            long wanted = tree == null ? commitsMax - shown : PAGE_COMMITS_MAX;
-            AuditView page = cluster.send(nextPage(ApiRequest.get("history"), wanted), AuditView.class);
+            AuditView page = nextAuditPage(tree);
             newestDropped = Math.max(newestDropped, page.newestDropped().orElse(0L));
             take(page, commit -> {
                 if (tree == null || commit.changes().stream().anyMatch(change -> tree.contains(change.namespace()))) {
                     output.add(tree == null ? commit : within(tree, commit));
-                    shown++;
+                    if (++shown == commitsMax && tree != null) {
+                        end = Math.max(end, commit.revision() - 1);
+                    }
                 } else if (!commit.changes().isEmpty()
                         && commit.changes().stream()
                                 .allMatch(change -> change.namespace().isEmpty())) {
                     withoutNamespace++;
                 }
             });
+        }
+        if (tree != null) {
+            holes.forEach(hole -> endAtIfTooOld(hole.to()));
+            endAtIfTooOld(newestDropped);
+        }
+    }
+
+    private AuditView nextAuditPage(@Nullable Subtree tree) {
+        ApiRequest all = ApiRequest.get("history");
+        if (tree != null && canSelect) {
+            try {
+                return cluster.send(nextPage(all.withText("in", tree.root()), commitsMax - shown), AuditView.class);
+            } catch (RefusedException e) {
+                canSelect = false; // a refusal for another reason comes again
+            }
+        }
+        return cluster.send(nextPage(all, tree == null ? commitsMax - shown : PAGE_COMMITS_MAX), AuditView.class);
+    }
+
+    /** The commits of a subtree do not show whether a missing one is older than {@code --since}. The one after it does. */
+    private void endAtIfTooOld(long missing) {
+        if (missing > end) {
+            ApiRequest request = ApiRequest.get("history").with("last", 1).with("upTo", missing + 1);
+            cluster.send(request, AuditView.class).commits().stream()
+                    .filter(commit -> !since.includes(commit))
+                    .forEach(commit -> end = Math.max(end, commit.revision()));
         }
     }
 

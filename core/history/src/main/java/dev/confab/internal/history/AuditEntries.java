@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,13 @@ final class AuditEntries {
     /** Whether the audit lists the changes of that namespace one by one. */
     static boolean isShown(String namespace) {
         return !SystemNamespaces.isQuotaUse(namespace) && !SystemNamespaces.isOrder(namespace);
+    }
+
+    /** Whether a change of that stored namespace may be listed under a name that passes the test, or under none. */
+    static boolean mayName(String stored, Predicate<String> names) {
+        String subject = SystemNamespaces.subject(stored);
+        boolean isShared = SystemNamespaces.isReserved(subject) || stored.equals(SystemNamespaces.ROLLOUT_LABELS);
+        return isShared || names.test(subject);
     }
 
     /** A namespace of which only the order changes is named once, or nothing would say what the commit did. */

@@ -43,6 +43,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -486,7 +487,26 @@ public final class History implements ReplicaObserver, AutoCloseable {
      * that every namespace has dropped may be missing in between.
      */
     public AuditPage audit(HistoryRange range) {
-        return reads.audit(range);
+        return audit(range, null);
+    }
+
+    /**
+     * As {@link #audit(HistoryRange)}, but may skip the commits in which each change names a namespace that fails the test.
+     *
+     * @param names called with the history's lock held; null to skip none
+     */
+    public AuditPage audit(HistoryRange range, @Nullable Predicate<String> names) {
+        return reads.audit(range, names);
+    }
+
+    /** As {@link #recordBytes}, of the commits that {@link #audit(HistoryRange, Predicate)} would read. */
+    public List<Integer> auditBytes(HistoryRange range, @Nullable Predicate<String> names, long bytesMax) {
+        return reads.auditBytes(range, names, bytesMax);
+    }
+
+    /** A node without a disk drops the commits that exceed the bound of their namespace, although it keeps older ones of others. */
+    public Optional<Long> newestDropped(HistoryRange range) {
+        return reads.newestDropped(range);
     }
 
     /** Returns the moves of that commit in that namespace, if it stored an order. */

@@ -18,6 +18,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -344,15 +345,31 @@ final class HistoryIndex {
 
     /** The revisions in that range of which there is a body, newest first, one more than it allows where there are more. */
     List<Long> newestFirst(HistoryRange range) {
+        return newestFirst(range, slot -> true);
+    }
+
+    /** The same, of the commits that pass the test. */
+    List<Long> newestFirst(HistoryRange range, Predicate<IndexEntry> isWanted) {
         List<Long> found = new ArrayList<>();
         long revision = Math.min(range.upTo(), last());
         while (revision > Math.max(base, range.after()) && found.size() <= range.commitsMax()) {
-            if (!(slot(revision).body() instanceof RecordLocation.Gone)) {
+            if (isWanted.test(slot(revision)) && !(slot(revision).body() instanceof RecordLocation.Gone)) {
                 found.add(revision);
             }
             revision--;
         }
         return found;
+    }
+
+    /** The newest commit in that range that has lost its body. */
+    Optional<Long> newestDropped(HistoryRange range) {
+        long end = Math.max(base, range.after());
+        for (long revision = Math.min(range.upTo(), last()); !keepsDeadBodies && revision > end; revision--) {
+            if (slot(revision).body() instanceof RecordLocation.Gone) {
+                return Optional.of(revision);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The settings of the cluster before that commit; empty if it has seen no earlier commit that set them. */

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongToIntFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The reads of the past, as {@link History} describes them. Thread-safe; they block. */
@@ -41,7 +42,11 @@ sealed interface HistoryReads permits LocalReads, OnDemandReads {
 
     HistoryPage page(String namespace, @Nullable String key, HistoryRange range);
 
-    AuditPage audit(HistoryRange range);
+    AuditPage audit(HistoryRange range, @Nullable Predicate<String> names);
+
+    List<Integer> auditBytes(HistoryRange range, @Nullable Predicate<String> names, long bytesMax);
+
+    Optional<Long> newestDropped(HistoryRange range);
 
     List<Long> revisions(String namespace, @Nullable String key, HistoryRange range);
 

@@ -17,8 +17,13 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -114,15 +119,42 @@ final class HistoryState {
                 .toList();
     }
 
+    /**
+     * As {@link #newestFirst}, of the commits that changed a stored namespace which passes the test. It goes through the entries of all
+     * commits, because the index of a busy namespace forgets commits that the audit still shows.
+     */
+    List<Long> newestChanging(Predicate<String> namespaces, HistoryRange range) {
+        Map<NamespaceIndex, Boolean> tested = new IdentityHashMap<>();
+        Function<NamespaceIndex, Boolean> test = namespace -> namespaces.test(namespace.name());
+        Predicate<IndexEntry> isWanted = slot -> {
+            for (NamespaceIndex changed : slot.namespaces()) {
+                if (tested.computeIfAbsent(changed, test)) {
+                    return true;
+                }
+            }
+            return false;
+        };
+        return inStretches(range, 0, (index, part) -> index.newestFirst(part, isWanted));
+    }
+
     private List<Long> ownNewestFirst(@Nullable String namespace, @Nullable String key, HistoryRange range) {
+        if (namespace == null) {
+            return inStretches(range, 0, HistoryIndex::newestFirst);
+        }
+        return inStretches(range, kept.isEmpty() ? 0 : CompactionRevisions.of(latest, namespace), (index, part) -> {
+            NamespaceIndex own = index.namespace(namespace);
+            return own == null ? List.of() : own.newestFirst(key, part);
+        });
+    }
+
+    private List<Long> inStretches(
+            HistoryRange range, long floor, BiFunction<HistoryIndex, HistoryRange, List<Long>> search) {
         List<Long> found = new ArrayList<>();
-        long floor = namespace == null || kept.isEmpty() ? 0 : CompactionRevisions.of(latest, namespace);
         for (Stretch stretch : stretches()) {
             HistoryRange part = range.after(Math.max(range.after(), Math.max(floor, stretch.after())))
                     .upTo(Math.min(range.upTo(), stretch.upTo()));
-            NamespaceIndex own = namespace == null ? null : stretch.index().namespace(namespace);
-            if (found.size() <= range.commitsMax() && (namespace == null || own != null)) {
-                found.addAll(own == null ? stretch.index().newestFirst(part) : own.newestFirst(key, part));
+            if (found.size() <= range.commitsMax()) {
+                found.addAll(search.apply(stretch.index(), part));
             }
         }
         return found.subList(0, Math.min(found.size(), range.commitsMax() + 1));

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,15 +85,31 @@ record LocalReads(HistoryStore history, RejectedRequests rejectedRequests) imple
     @Override
     public List<Integer> recordBytes(
             @Nullable String namespace, @Nullable String key, HistoryRange range, long bytesMax) {
-        return history.look(state -> {
-            List<Stretch> stretches = state.stretches();
-            return HistoryReads.fitting(
-                    state.newestFirst(namespace, key, range).stream()
-                            .limit(range.commitsMax())
-                            .toList(),
-                    revision -> HistoryState.body(stretches, revision).length(),
-                    bytesMax);
-        });
+        return history.look(state -> sizes(state, state.newestFirst(namespace, key, range), range, bytesMax));
+    }
+
+    @Override
+    public List<Integer> auditBytes(HistoryRange range, @Nullable Predicate<String> names, long bytesMax) {
+        return history.look(state -> sizes(state, audited(state, range, names), range, bytesMax));
+    }
+
+    private static List<Integer> sizes(HistoryState state, List<Long> found, HistoryRange range, long bytesMax) {
+        List<Stretch> stretches = state.stretches();
+        return HistoryReads.fitting(
+                found.stream().limit(range.commitsMax()).toList(),
+                revision -> HistoryState.body(stretches, revision).length(),
+                bytesMax);
+    }
+
+    private static List<Long> audited(HistoryState state, HistoryRange range, @Nullable Predicate<String> names) {
+        return names == null
+                ? state.newestFirst(null, null, range)
+                : state.newestChanging(stored -> AuditEntries.mayName(stored, names), range);
+    }
+
+    @Override
+    public Optional<Long> newestDropped(HistoryRange range) {
+        return history.look(state -> state.index().newestDropped(range));
     }
 
     @Override
@@ -108,7 +125,8 @@ record LocalReads(HistoryStore history, RejectedRequests rejectedRequests) imple
     @Override
     public HistoryPage page(String namespace, @Nullable String key, HistoryRange range) {
         return read(namespace, reading -> {
-            Part part = history.look(state -> Part.of(state, namespace, key, range, reading));
+            Part part = history.look(
+                    state -> Part.of(state, namespace, state.newestFirst(namespace, key, range), range, reading));
             List<PastCommit> commits = reading.commits(namespace, key, part.revisions(), part.rollbacks());
             List<PastCommit> whole = past(reading)
                     .withEffects(namespace, key, commits, part.holes().isEmpty());
@@ -117,9 +135,9 @@ record LocalReads(HistoryStore history, RejectedRequests rejectedRequests) imple
     }
 
     @Override
-    public AuditPage audit(HistoryRange range) {
+    public AuditPage audit(HistoryRange range, @Nullable Predicate<String> names) {
         return read(STORE, reading -> {
-            Part part = history.look(state -> Part.of(state, null, null, range, reading));
+            Part part = history.look(state -> Part.of(state, null, audited(state, range, names), range, reading));
             List<AuditEntry> entries = new ArrayList<>();
             for (long revision : part.revisions()) {
                 entries.add(AuditEntries.of(
@@ -165,13 +183,13 @@ record LocalReads(HistoryStore history, RejectedRequests rejectedRequests) imple
             long oldest,
             List<Rollbacks.Made> rollbacks) {
 
+        /** @param found one more than fit if there are more */
         static Part of(
                 HistoryState state,
                 @Nullable String namespace,
-                @Nullable String key,
+                List<Long> found,
                 HistoryRange range,
                 RecordReader reading) {
-            List<Long> found = state.newestFirst(namespace, key, range); // one more than fit if there are more
             reading.take(state, found);
             int max = range.commitsMax();
             boolean hasMore = found.size() > max;

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +118,18 @@ record OnDemandReads(FetchSessions sessions, RejectedRequests rejectedRequests) 
     }
 
     @Override
-    public AuditPage audit(HistoryRange range) {
+    public List<Integer> auditBytes(HistoryRange range, @Nullable Predicate<String> names, long bytesMax) {
+        return recordBytes(null, null, range, bytesMax);
+    }
+
+    @Override
+    public Optional<Long> newestDropped(HistoryRange range) {
+        return Optional.empty();
+    }
+
+    /** Skips no commit: only its record tells which namespaces it changed. */
+    @Override
+    public AuditPage audit(HistoryRange range, @Nullable Predicate<String> names) {
         return sessions.read(past -> {
             List<Long> found = past.newestFirst(null, null, range);
             Optional<HistoryRange> next = next(found, range);

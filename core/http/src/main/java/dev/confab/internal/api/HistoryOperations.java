@@ -16,10 +16,12 @@ import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.internal.api.message.HistoryMessages.CommitView;
 import dev.confab.internal.api.message.HistoryMessages.Hole;
+import dev.confab.internal.history.SealedAudit;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.Rollouts;
+import dev.confab.internal.state.seal.Prefixes;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Reads the past as it is stored. */
 final class HistoryOperations {
@@ -103,14 +106,19 @@ final class HistoryOperations {
         boolean readsAll = call.mayRead(Grant.EVERYTHING);
         List<AuditedCommit> commits = new ArrayList<>();
         Set<HistoryRange> holes = new LinkedHashSet<>();
-        Optional<Long> dropped = Optional.empty();
+        Optional<String> in = call.query().find("in").map(Prefixes::require);
+        // With the grants, or where a page ends would tell of commits that the caller may not read.
+        Predicate<String> names = in.isEmpty() ? null : name -> Prefixes.covers(in.get(), name) && call.mayRead(name);
         HistoryPager pager = new HistoryPager(call, null, null);
+        HistoryRange asked = HistoryRange.last(1).upTo(pager.next().orElseThrow());
         while (pager.hasRoom()) {
-            AuditPage page = call.confab().audit(pager.nextPiece());
+            AuditPage page = new SealedAudit(call.node().replica().state())
+                    .hide(call.node().history().audit(pager.nextAuditPiece(names), names));
             for (AuditEntry entry : page.entries()) {
                 List<AuditChange> changes = readsAll ? entry.changes() : readable(call, entry);
                 if (entry.isCommitted()
                         && (readsAll || !changes.isEmpty())
+                        && in.map(path -> concerns(changes, path)).orElse(true)
                         && pager.admit(
                                 entry.revision(),
                                 changes.stream().map(one -> new ChangeView(one.key(), one.before(), one.after())))) {
@@ -126,12 +134,19 @@ final class HistoryOperations {
                 }
             }
             holes.addAll(page.holes());
-            dropped = dropped.or(() -> newestDropped(page));
             pager.goOnAt(page.next(), page.oldestReadable());
         }
-        long end = pager.next().orElse(0L);
-        return new AuditView(
-                commits, views(holes), dropped.filter(revision -> revision > end), pager.beginning(), pager.next());
+        Optional<Long> dropped =
+                call.node().history().newestDropped(asked.after(pager.next().orElse(0L)));
+        return new AuditView(commits, views(holes), dropped, pager.beginning(), pager.next());
+    }
+
+    /** A commit that only schedules a change or controls a rollout names no namespace, and may concern any. */
+    private static boolean concerns(List<AuditChange> changes, String path) {
+        return changes.stream().anyMatch(change -> Prefixes.covers(path, change.namespace()))
+                || (!changes.isEmpty()
+                        && changes.stream()
+                                .allMatch(change -> change.namespace().isEmpty()));
     }
 
     /** A rollout is named beside the changes that it explains, to those who may read all of it. */
@@ -158,20 +173,6 @@ final class HistoryOperations {
                 .map(AuditChange::namespace)
                 .distinct()
                 .allMatch(name -> call.mayRead(name) && call.node().history().oldestReadable(name) < entry.revision());
-    }
-
-    /** A node without a disk drops the commits that exceed the bound of their namespace, although it keeps older ones of others. */
-    private static Optional<Long> newestDropped(AuditPage page) {
-        List<Long> kept = page.entries().stream()
-                .filter(AuditEntry::isCommitted)
-                .map(AuditEntry::revision)
-                .toList();
-        long end = Math.max(
-                page.oldestReadable(), page.next().map(HistoryRange::upTo).orElse(0L));
-        return kept.stream()
-                .map(revision -> revision - 1)
-                .filter(previous -> previous > end && !kept.contains(previous))
-                .findFirst();
     }
 
     /** By namespace, those of a commit that stored an order. Other commits move no key that was there. */

@@ -6,7 +6,9 @@ import dev.confab.internal.api.message.HistoryMessages.ChangeView;
 import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,12 +67,15 @@ final class HistoryPager {
         return next.isPresent() && !isFull() && scanned < SCANNED_MAX;
     }
 
+    /** Of the pager's namespace, which needs no more commits than the page takes. */
     HistoryRange nextPiece() {
-        // The audit skips commits that the caller may not read; a namespace needs no more than the page takes.
-        return piece(
-                namespace,
-                next.orElseThrow(),
-                namespace == null ? PIECE_COMMITS : Math.min(PIECE_COMMITS, commitsLeft));
+        return piece(Objects.requireNonNull(namespace), next.orElseThrow(), Math.min(PIECE_COMMITS, commitsLeft));
+    }
+
+    /** Of the audit, which skips commits that the caller may not read. */
+    HistoryRange nextAuditPiece(@Nullable Predicate<String> names) {
+        HistoryRange range = range(PIECE_COMMITS, next.orElseThrow());
+        return reserve(call.node().history().auditBytes(range, names, PIECE_BYTES), range.upTo());
     }
 
     /** For a reader that makes no page, and keeps nothing of one piece when it reads the next. */
@@ -78,11 +83,16 @@ final class HistoryPager {
         return piece(name, upTo, PIECE_COMMITS);
     }
 
-    private HistoryRange piece(@Nullable String name, long upTo, long wanted) {
-        List<Integer> sizes = call.node()
-                .history()
-                .recordBytes(
-                        name, key, HistoryRange.last((int) wanted).after(since).upTo(upTo), PIECE_BYTES);
+    private HistoryRange piece(String name, long upTo, long wanted) {
+        return reserve(call.node().history().recordBytes(name, key, range((int) wanted, upTo), PIECE_BYTES), upTo);
+    }
+
+    private HistoryRange range(int commits, long upTo) {
+        return HistoryRange.last(commits).after(since).upTo(upTo);
+    }
+
+    /** Returns the range of the commits with those sizes. */
+    private HistoryRange reserve(List<Integer> sizes, long upTo) {
         int count = sizes.size();
         long bytes = sizes.stream().mapToLong(Integer::longValue).sum();
         try {
@@ -94,7 +104,7 @@ final class HistoryPager {
         }
         largestPieceBytes = Math.max(largestPieceBytes, bytes);
         scanned += Math.max(1, count);
-        return HistoryRange.last(Math.max(1, count)).after(since).upTo(upTo);
+        return range(Math.max(1, count), upTo);
     }
 
     /** Returns whether the page takes that commit. The first one that it does not take begins the next. */
