@@ -31,6 +31,7 @@ paths:
     get:
       operationId: getHead
       summary: How far this node is.
+      description: 'With the header `Prefer: sync`, the node catches up first if it can within half a second, and then answers with `Preference-Applied: sync`.'
       parameters: [{name: sync, in: query, schema: {type: boolean}, description: Catch up with the leader first; without one the answer is no-quorum.},
                    {name: history, in: query, schema: {type: boolean}, description: Wait until this node has fetched the history.}]
       responses:
@@ -306,7 +307,8 @@ paths:
     get:
       operationId: getOrigins
       summary: For each key of the layers, which layers have it and which one counts.
-      parameters: [{$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/without'}, {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
+      parameters: [{name: key, in: query, schema: {type: string}, description: Only this key and its other spellings.},
+                   {$ref: '#/components/parameters/layer'}, {$ref: '#/components/parameters/without'}, {$ref: '#/components/parameters/IfMatch'}, {$ref: '#/components/parameters/IfNoneMatch'}]
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Origins'}}},
           headers: {ETag: {$ref: '#/components/headers/ETag'},

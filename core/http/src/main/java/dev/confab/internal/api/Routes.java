@@ -78,7 +78,7 @@ final class Routes {
             Route.direct("PATCH /v1/namespaces/{namespace}", "dryRun", WITH_BODY, Imports::write),
             Route.waiting("/v1/layers/{namespace}", "format without layer", LayerReads::values),
             Route.waiting("/v1/excerpts/{namespace}", "after layer", Excerpts::new),
-            Route.tagged("/v1/origins/{namespace}", "without layer", MEMORY, LayerReads::origins),
+            Route.tagged("/v1/origins/{namespace}", "key without layer", MEMORY, LayerReads::origins),
             Route.waiting("/v1/changes/{namespace}", "after key prefix pageBytes", Changes::new),
             Route.tagged("/v1/history", "in last upTo pageBytes", BLOCKING, HistoryOperations::audit),
             Route.tagged("/v1/history/{namespace}", "key last upTo pageBytes", BLOCKING, HistoryOperations::history),
