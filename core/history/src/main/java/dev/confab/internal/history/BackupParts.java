@@ -33,6 +33,7 @@ final class BackupParts extends AbstractList<byte[]> {
     private @Nullable Path spool;
     private long spooledBytes;
     private long batchBytes;
+    private volatile @Nullable FileBlock lastBlock;
 
     /** Adds a record of the history. */
     void pin(RecordLocation location) throws IOException {
@@ -107,10 +108,23 @@ final class BackupParts extends AbstractList<byte[]> {
     @Override
     public byte[] get(int index) {
         try {
-            return files.bytes(index, locations.get(index));
+            RecordLocation location = locations.get(index);
+            byte[] body = location instanceof RecordLocation.Filed filed
+                    ? blockOf(filed).body(filed)
+                    : null;
+            return body != null ? body : files.bytes(index, location);
         } catch (IOException e) {
             throw HistoryReads.unreadable(HistoryReads.STORE, e);
         }
+    }
+
+    private FileBlock blockOf(RecordLocation.Filed filed) throws IOException {
+        FileBlock block = lastBlock;
+        if (block == null || !block.hasBeginningOf(filed)) {
+            block = FileBlock.read(files.channel(filed.file()), filed);
+            lastBlock = block;
+        }
+        return block;
     }
 
     @Override
@@ -126,5 +140,6 @@ final class BackupParts extends AbstractList<byte[]> {
 
     void close() {
         files.close();
+        lastBlock = null;
     }
 }

@@ -31,12 +31,23 @@ final class BackupPartsTest {
 
     @Test
     void shouldWriteManySmallPartsAtOnce() throws IOException {
-        assumeTrue(Files.isReadable(IO_COUNTERS), "only Linux counts the writes of a thread");
-        long before = writesOfThisThread();
+        long before = systemCalls("syscw: ");
 
         spool(PARTS);
 
-        assertThat(writesOfThisThread() - before).isBetween(1L, PARTS / 100L);
+        assertThat(systemCalls("syscw: ") - before).isBetween(1L, PARTS / 100L);
+    }
+
+    @Test
+    void shouldReadManySmallPartsAtOnceInEitherDirection() throws IOException {
+        spool(PARTS);
+        long before = systemCalls("syscr: ");
+
+        parts.forEach(part -> {});
+        parts.reverse();
+        parts.forEach(part -> {});
+
+        assertThat(systemCalls("syscr: ") - before).isBetween(1L, PARTS / 10L);
     }
 
     @Test
@@ -57,10 +68,11 @@ final class BackupPartsTest {
         }
     }
 
-    private static long writesOfThisThread() throws IOException {
+    private static long systemCalls(String counter) throws IOException {
+        assumeTrue(Files.isReadable(IO_COUNTERS), "only Linux counts the system calls of a thread");
         return Files.readAllLines(IO_COUNTERS).stream()
-                .filter(line -> line.startsWith("syscw: "))
-                .mapToLong(line -> Long.parseLong(line.substring("syscw: ".length())))
+                .filter(line -> line.startsWith(counter))
+                .mapToLong(line -> Long.parseLong(line.substring(counter.length())))
                 .sum();
     }
 }
