@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -38,6 +40,8 @@ final class CommandRequestsTest {
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final Set<InetSocketAddress> connections = ConcurrentHashMap.newKeySet();
     private volatile List<String> forwardedHeaders = List.of("Authorization", "If-Match", "If-None-Match", "Prefer");
+    private final List<String> answers = new CopyOnWriteArrayList<>();
+    private volatile UnaryOperator<String> rewrite = UnaryOperator.identity();
     private HttpServer proxy;
 
     @BeforeAll
@@ -103,6 +107,25 @@ final class CommandRequestsTest {
     }
 
     @Test
+    void shouldFetchOnlyTheSpellingsOfTheKeyThatIsExplained() {
+        shop.all().get(0).map("prod").put("LI_MIT", "7").join();
+
+        Ended ended = run("explain prod/web limit");
+
+        assertThat(ended.err()).contains("also read LI_MIT as limit");
+        assertThat(answers.get(requests.indexOf("origins"))).doesNotContain("flags.login");
+    }
+
+    @Test
+    void shouldExplainAKeyIfTheNodeCannotSelectIt() {
+        Ended selected = run("explain prod/web limit");
+        rewrite = target -> target.startsWith("/v1/origins/") ? target.replace("key=", "unknown=") : target;
+
+        assertThat(run("explain prod/web limit")).isEqualTo(selected);
+        assertThat(requests).containsSequence("origins", "origins");
+    }
+
+    @Test
     void shouldSendNothingMoreToAnotherCluster() {
         assertThat(run("get prod/web limit --cluster other").err()).contains("the URL leads to the cluster");
         assertThat(requests).containsExactly("head");
@@ -123,7 +146,7 @@ final class CommandRequestsTest {
                             : target.getPath().split("/", -1)[2]);
             connections.add(exchange.getRemoteAddress());
             HttpRequest.Builder request = HttpRequest.newBuilder(
-                            URI.create(shop.urlEnvironment().get("CONFAB_URL") + target))
+                            URI.create(shop.urlEnvironment().get("CONFAB_URL") + rewrite.apply(target.toString())))
                     .method(
                             exchange.getRequestMethod(),
                             HttpRequest.BodyPublishers.ofByteArray(
@@ -134,6 +157,7 @@ final class CommandRequestsTest {
                             request.header(name, exchange.getRequestHeaders().getFirst(name)));
             HttpResponse<byte[]> answer = client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
                     .join();
+            answers.add(new String(answer.body(), UTF_8));
             answer.headers().map().forEach(exchange.getResponseHeaders()::put);
             if (answer.body().length == 0) {
                 exchange.sendResponseHeaders(answer.statusCode(), -1);

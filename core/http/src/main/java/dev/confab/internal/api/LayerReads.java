@@ -48,17 +48,20 @@ final class LayerReads {
                 "");
     }
 
-    /** For each key of any layer, what each layer has, and which of them counts. */
+    /** For each key of any layer, what each layer has, and which of them counts. With {@code key}, only for its spellings. */
     static Record origins(Call call) {
         Layers layers = layers(call);
         requireReadable(call, layers);
+        Optional<String> wanted = call.query().find("key").map(KeySpelling::folded);
         LayeredValues values = merged(call, layers, 3);
         Map<String, KeyOrigin> keys = new TreeMap<>();
-        layers.namespaces()
-                .forEach(layer -> call.state()
-                        .namespace(layer)
-                        .keys()
-                        .forEach(key -> keys.computeIfAbsent(key, absent -> origin(values, key))));
+        for (String layer : layers.namespaces()) {
+            call.state().namespace(layer).keys().forEach(key -> {
+                if (wanted.isEmpty() || wanted.get().equals(KeySpelling.folded(key))) {
+                    keys.computeIfAbsent(key, absent -> origin(values, key));
+                }
+            });
+        }
         return new OriginsView(call.readableNamespace(), layers.namespaces(), sealed(call, layers), keys);
     }
 
