@@ -221,7 +221,8 @@ public final class CommandSender implements Steppable {
         left.forEach(pendingCommand -> pendingCommand.fail("this node was closed"));
     }
 
-    private void pump() {
+    /** Sends what waits, unless a batch is under way. Call it if there may be a way to the leader now. */
+    public void pump() {
         Flight next;
         synchronized (this) {
             next = flight == null && !isPaused ? take() : null;
@@ -286,7 +287,10 @@ public final class CommandSender implements Steppable {
                 takeBack(returned, false);
             } else if (!hasAnswers && isCurrent) {
                 onUnanswered(returned, cause);
-                return; // sent again with the next tick: whoever leads then needs a moment
+                if (!(cause instanceof NotLeaderException
+                        && hasNewLeader(returned))) { // a referral is followed at once
+                    return; // sent again with the next tick: whoever leads then needs a moment
+                }
             } else if (hasAnswers) {
                 flight = isCurrent ? null : flight;
                 settle(returned, answers, isCurrent, completions);

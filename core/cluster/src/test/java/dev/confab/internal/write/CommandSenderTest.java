@@ -161,6 +161,18 @@ final class CommandSenderTest {
     }
 
     @Test
+    void shouldFollowAReferralAtOnceAndOtherwiseWaitForATick() {
+        submit("a");
+
+        leader = PeerId.of("b");
+        sent.remove().answers().completeExceptionally(new NotLeaderException(leader));
+        assertThat(sent).hasSize(1);
+
+        sent.remove().answers().completeExceptionally(new NotLeaderException(null));
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
     void shouldSayThatItIsNotSureWhereAnAnswerIsMissing() {
         CompletableFuture<Answer> put = submit("a");
 

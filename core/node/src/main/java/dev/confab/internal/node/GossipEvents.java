@@ -22,6 +22,7 @@ import dev.confab.internal.watch.ListenerRegistry;
 import dev.confab.runtime.PeerEvent;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -38,6 +39,7 @@ record GossipEvents(
         Readiness readiness,
         Supplier<VoterLifecycle> voterLifecycle,
         Supplier<Optional<PeerId>> knownLeader,
+        CompletableFuture<Void> firstPeer,
         Runnable wakeLoop)
         implements GossipListener {
 
@@ -75,6 +77,7 @@ record GossipEvents(
 
     @Override
     public void onPeer(PeerChange change, Member peer) {
+        firstPeer.complete(null);
         watches.tell(new PeerEvent(change, peer.id().name(), peer.address().toString()));
     }
 

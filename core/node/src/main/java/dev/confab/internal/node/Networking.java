@@ -57,6 +57,9 @@ final class Networking {
     final Readiness readiness;
     final HistoryExchange histories;
 
+    /** Completes on the loop when the member table first has another node. */
+    final CompletableFuture<Void> firstPeer = new CompletableFuture<>();
+
     private final NodeOptions options;
     private final NodeLoop loop;
     private volatile @Nullable DiscoveryPoller discoveryPoller;
@@ -100,6 +103,7 @@ final class Networking {
                 readiness,
                 voterLifecycle,
                 this::knownLeader,
+                firstPeer,
                 threads::wakeLoop);
         Gossip made = NodeNetwork.gossip(options, local, transport, loop, random, events);
         gossiping.complete(made);

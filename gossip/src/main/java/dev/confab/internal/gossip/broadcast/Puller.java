@@ -31,6 +31,11 @@ final class Puller {
     private int timeouts;
     private int strangers;
 
+    /** Whether a new node pauses only because it was sent away before it knew another peer. */
+    private boolean awaitsAnother;
+
+    private boolean wasSentAway;
+
     Puller(
             EntryReceiver entryReceiver,
             BroadcastHost host,
@@ -55,9 +60,16 @@ final class Puller {
             heads.askedInVain(asked);
             timeouts++;
         });
+        if (awaitsAnother && slot.isTaken()) {
+            heads.unasked(entryReceiver.head(), nowNanos)
+                    .map(PeerHeads.Claim::peer)
+                    .or(heads::stranger)
+                    .ifPresent(this::goOnWith);
+        }
         if (slot.isTaken()) {
             return List.of();
         }
+        awaitsAnother = false;
         if (goingOnWith != null) {
             PeerId peer = goingOnWith;
             goingOnWith = null;
@@ -158,7 +170,10 @@ final class Puller {
         } else {
             strangers = 0;
             slot.failUntil(nowNanos + options.retryNanos());
+            awaitsAnother =
+                    !wasSentAway && download == null && entryReceiver.head().revision() == 0;
         }
+        wasSentAway = true; // only the first pause may end early, or a crowd would ask one busy peer after the other
     }
 
     /** No answer will come from that peer. */

@@ -250,6 +250,21 @@ class BroadcastTest implements PlainHost, EntryLog, Links {
         assertThat(broadcast.onTick(2 + RETRY)).hasSize(1);
     }
 
+    @Test
+    void shouldEndTheFirstPauseOfANewNodeWhenItHearsOfAnotherPeer() {
+        head = Head.EMPTY;
+        broadcastTree = BroadcastTree.of(List.of(self));
+        long first = ((Pull) sent(broadcast.onMissing(B, head(9, 0), 0))).request();
+        assertThat(broadcast.onMessage(B, new Later(first), 1)).isEmpty();
+
+        List<OutgoingBroadcast> next = broadcast.onMissing(C, head(9, 0), 2);
+
+        assertThat(next).flatMap(OutgoingBroadcast::to).containsExactly(C);
+        assertThat(broadcast.onMessage(C, new Later(((Pull) sent(next)).request()), 3))
+                .isEmpty();
+        assertThat(broadcast.onMissing(PeerId.of("d"), head(9, 0), 4)).isEmpty();
+    }
+
     /** It once waited as long as for a snapshot: one node in ten thousand heard two seconds late. */
     @Test
     void shouldWaitNoLongerForTheOtherThanForWhoSentItThere() {
