@@ -65,6 +65,11 @@ public final class ChangedProperties {
         return names.contains(name) || parents.contains(name);
     }
 
+    /** The names that are {@linkplain #isTouched touched}. */
+    public Set<ConfigurationPropertyName> touched() {
+        return union(names, parents);
+    }
+
     /** Whether that property itself changed, as one text. */
     public boolean contains(ConfigurationPropertyName name) {
         return names.contains(name);

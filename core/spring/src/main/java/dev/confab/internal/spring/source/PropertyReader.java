@@ -1,7 +1,10 @@
 package dev.confab.internal.spring.source;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -11,14 +14,26 @@ public interface PropertyReader {
 
     /** Returns a test of whether a change of a key of Confab reaches one of these readers. */
     static Predicate<String> reaches(Stream<PropertyReader> readers, PropertySnapshot properties) {
-        List<Predicate<ConfigurationPropertyName>> tests =
-                readers.distinct().map(reader -> reader.reads(properties)).toList();
+        Predicate<ConfigurationPropertyName> isRead = anyReads(readers, properties);
         return key -> {
             ConfigurationPropertyName name = ChangedProperties.nameOf(key);
             return !properties.isHidden(name)
-                    && properties.withReferrers(List.of(name)).stream()
-                            .anyMatch(reached -> tests.stream().anyMatch(test -> test.test(reached)));
+                    && properties.withReferrers(List.of(name)).stream().anyMatch(isRead);
         };
+    }
+
+    /** Returns a test of whether one of these readers {@link #reads} a property. All expressions together cost it one lookup. */
+    static Predicate<ConfigurationPropertyName> anyReads(Stream<PropertyReader> readers, PropertySnapshot properties) {
+        Set<ConfigurationPropertyName> named = new HashSet<>();
+        List<Predicate<ConfigurationPropertyName>> tests = new ArrayList<>();
+        readers.distinct().forEach(reader -> {
+            if (reader instanceof ValueExpression expression) {
+                named.addAll(expression.names(properties));
+            } else {
+                tests.add(reader.reads(properties));
+            }
+        });
+        return name -> named.contains(name) || tests.stream().anyMatch(test -> test.test(name));
     }
 
     /** Returns a test of whether it reads a property itself, not by way of a placeholder in another. */

@@ -21,9 +21,23 @@ public record ValueExpression(String text) implements PropertyReader {
 
     @Override
     public Predicate<ConfigurationPropertyName> reads(PropertySnapshot properties) {
+        return names(properties)::contains;
+    }
+
+    Set<ConfigurationPropertyName> names(PropertySnapshot properties) {
         Set<ConfigurationPropertyName> names = properties.namesIn(text);
         lookups(properties).forEach(names::add);
-        return names::contains;
+        return names;
+    }
+
+    /** Its value changes only with a property at or below one of these. Code that uses the environment or a bean gives the empty name. */
+    public Stream<ConfigurationPropertyName> roots(PropertySnapshot properties) {
+        String code = code(properties);
+        return !code.isEmpty()
+                        && (ENVIRONMENT.matcher(code).find()
+                                || !beanNames(properties).isEmpty())
+                ? Stream.of(ConfigurationPropertyName.EMPTY)
+                : Stream.concat(properties.namesIn(text).stream(), properties.lookupsFor(text).stream());
     }
 
     /** An expression that computes the name of a property may read any. Items count because a bean rejects them in the place of a text. */

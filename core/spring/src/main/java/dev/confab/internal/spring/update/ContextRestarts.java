@@ -2,6 +2,7 @@ package dev.confab.internal.spring.update;
 
 import dev.confab.internal.spring.rebind.PropertiesDefinition;
 import dev.confab.internal.spring.source.BoundNames;
+import dev.confab.internal.spring.source.ChangedProperties;
 import dev.confab.internal.spring.source.LogProperties;
 import dev.confab.internal.spring.source.PropertyReader;
 import dev.confab.internal.spring.source.PropertySnapshot;
@@ -15,10 +16,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.util.function.SingletonSupplier;
 
 /** Knows which properties the beans of one application context take only at a start. Confined to one change at a time. */
@@ -31,6 +34,24 @@ final class ContextRestarts {
     private final List<FixedValue> declared = new ArrayList<>();
     private final Map<String, List<PropertyReader>> copied = new HashMap<>();
     private @Nullable Supplier<Stream<PropertyReader>> knownReaders;
+    private @Nullable PoolBean pool;
+    private @Nullable Result last;
+
+    /**
+     * The pending restarts, and what they depend on.
+     *
+     * @param version that of the known beans
+     * @param isRead whether a fixed value reads a property, or its bean does; one key of a pool or a library decides about others
+     * @param counts how many fixed values each bean has
+     * @param prototypes they get fixed values when a singleton first uses them
+     */
+    private record Result(
+            SortedMap<String, SortedSet<String>> pending,
+            PropertySnapshot properties,
+            long version,
+            Predicate<ConfigurationPropertyName> isRead,
+            Map<String, Integer> counts,
+            List<String> prototypes) {}
 
     ContextRestarts(
             ConfigurableListableBeanFactory beans, ContextReads reads, LiveInstances lives, PropertySnapshot start) {
@@ -62,26 +83,77 @@ final class ContextRestarts {
         return declared.stream().map(FixedValue::reader);
     }
 
+    /** Keeps the last result if the change cannot alter it. Takes the beans that the change may touch, and the version of the known ones. */
+    void onChange(ChangedProperties changed, Set<String> asked, Map<String, ContextBeans.Bean> known, long version) {
+        Result result = last;
+        last = null;
+        PropertySnapshot now = changed.snapshot();
+        if (result != null
+                && result.version() == version
+                && now.hasLayoutOf(result.properties())
+                && changed.names().stream().noneMatch(result.isRead())
+                && Stream.concat(asked.stream(), result.prototypes().stream())
+                        .allMatch(name ->
+                                fixedValuesOf(name, known.get(name), now).size()
+                                        == result.counts().getOrDefault(name, 0))) {
+            last = result;
+        }
+    }
+
+    /** The next call of {@link #pending} looks at all beans again. */
+    void forget() {
+        last = null;
+    }
+
     /** For each bean the keys that it takes only at the next start, and that have another value than it got. */
-    SortedMap<String, SortedSet<String>> pending(Map<String, ContextBeans.Bean> known, PropertySnapshot now) {
+    SortedMap<String, SortedSet<String>> pending(
+            Map<String, ContextBeans.Bean> known, long version, PropertySnapshot now) {
         if (now.equals(start)) { // so a start reads no bytecode
             return new TreeMap<>();
         }
+        if (last == null || last.version() != version) {
+            last = find(known, version, now);
+        }
+        return last.pending();
+    }
+
+    private Result find(Map<String, ContextBeans.Bean> known, long version, PropertySnapshot now) {
         List<FixedValue> fixed = new ArrayList<>(declared);
+        List<PropertyReader> related = new ArrayList<>();
+        Map<String, Integer> counts = new HashMap<>();
         SingletonSupplier<CopiedValues> copies = SingletonSupplier.of(() -> new CopiedValues(beans, reads, now));
         copied.keySet().retainAll(known.keySet());
-        PoolBean pool = known.values().stream()
+        pool = known.values().stream()
                 .flatMap(bean -> Stream.ofNullable(bean.pool()))
                 .findAny()
                 .orElse(null);
         known.forEach((name, bean) -> {
-            if (bean.singleton() != null || isPrototypeOfASingleton(name) || isListening(name)) {
-                addValues(name, bean, now, fixed);
-                addProperties(name, bean, pool, fixed);
-                copied.computeIfAbsent(name, first -> copies.obtain().of(name))
-                        .forEach(reader -> fixed.add(FixedValue.possibly(name, reader, bean.start())));
+            if (isInUse(name, bean)) {
+                copied.computeIfAbsent(name, first -> copies.obtain().of(name));
+            }
+            List<FixedValue> own = fixedValuesOf(name, bean, now);
+            if (!own.isEmpty()) {
+                fixed.addAll(own);
+                counts.put(name, own.size());
+                Stream.ofNullable(reads.of(name).properties()).forEach(related::add);
             }
         });
+        addShared(known, fixed);
+        Stream<PropertyReader> readers = Stream.concat(fixed.stream().map(FixedValue::reader), related.stream());
+        List<String> prototypes = known.keySet().stream()
+                .filter(name -> beans.containsBeanDefinition(name)
+                        && beans.getMergedBeanDefinition(name).isPrototype())
+                .toList();
+        return new Result(
+                FixedValue.outdated(fixed, now),
+                now,
+                version,
+                PropertyReader.anyReads(readers, now),
+                counts,
+                prototypes);
+    }
+
+    private void addShared(Map<String, ContextBeans.Bean> known, List<FixedValue> fixed) {
         if (pool != null) {
             fixed.addAll(LoginCopies.of(beans, pool.detailsFromProperties(), known));
         }
@@ -91,7 +163,21 @@ final class ContextRestarts {
                     new BootKeys(Stream.concat(knownReaders.get(), copiers).toList());
             fixed.add(FixedValue.possibly(BootKeys.READER, unknown, start));
         }
-        return FixedValue.outdated(fixed, now);
+    }
+
+    private List<FixedValue> fixedValuesOf(String name, ContextBeans.@Nullable Bean bean, PropertySnapshot now) {
+        List<FixedValue> fixed = new ArrayList<>();
+        if (bean != null && isInUse(name, bean)) {
+            addValues(name, bean, now, fixed);
+            addProperties(name, bean, fixed);
+            copied.getOrDefault(name, List.of())
+                    .forEach(reader -> fixed.add(FixedValue.possibly(name, reader, bean.start())));
+        }
+        return fixed;
+    }
+
+    private boolean isInUse(String name, ContextBeans.Bean bean) {
+        return bean.singleton() != null || isPrototypeOfASingleton(name) || isListening(name);
     }
 
     private void addValues(String name, ContextBeans.Bean bean, PropertySnapshot now, List<FixedValue> fixed) {
@@ -108,7 +194,7 @@ final class ContextRestarts {
         own.annotations().forEach(value -> add.accept(value.toString(), value.expression()));
     }
 
-    private void addProperties(String name, ContextBeans.Bean bean, @Nullable PoolBean pool, List<FixedValue> fixed) {
+    private void addProperties(String name, ContextBeans.Bean bean, List<FixedValue> fixed) {
         BoundNames bound = reads.of(name).properties();
         if (bound == null) {
             return;

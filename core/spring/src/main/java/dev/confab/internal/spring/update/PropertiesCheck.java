@@ -6,6 +6,7 @@ import dev.confab.internal.spring.rebind.PropertiesDefinition;
 import dev.confab.internal.spring.rebind.TrialBinding;
 import dev.confab.internal.spring.source.BoundNames;
 import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.PropertySnapshot;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +43,11 @@ final class PropertiesCheck implements Updatable {
         this.context = context;
         this.names = names;
         this.isMadeByMethod = isMadeByMethod;
+    }
+
+    @Override
+    public Stream<ConfigurationPropertyName> roots(PropertySnapshot properties) {
+        return Stream.of(names.prefix());
     }
 
     @Override

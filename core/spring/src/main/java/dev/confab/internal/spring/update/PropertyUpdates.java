@@ -61,12 +61,7 @@ public final class PropertyUpdates
     private @Nullable LayeredValues start;
     private @Nullable UpdateRunner levels;
 
-    private record Running(ContextBeans beans, RestartKeys restarts, ValueReports reports, ChangeEvents events) {
-
-        PropertySnapshot snapshot() {
-            return beans.configurers().snapshot();
-        }
-    }
+    private record Running(ContextBeans beans, RestartKeys restarts, ValueReports reports, ChangeEvents events) {}
 
     public PropertyUpdates(ConfigurableApplicationContext context, ConfabPropertySource source, LiveInstances lives) {
         this.context = context;
@@ -101,6 +96,7 @@ public final class PropertyUpdates
     @Override
     public synchronized void onApplicationEvent(ApplicationContextEvent event) {
         ConfigurableApplicationContext of = (ConfigurableApplicationContext) event.getApplicationContext();
+        contexts.values().forEach(each -> each.beans().restarts().forget()); // the readers of all contexts count
         if (event instanceof ContextClosedEvent) {
             Running closed = contexts.remove(of);
             if (closed != null) {
@@ -128,7 +124,7 @@ public final class PropertyUpdates
                 beans,
                 new RestartKeys(values, SpringLog.of(RestartKeys.class)),
                 new ValueReports(of, source, beans.configurers()),
-                new ChangeEvents(of, source));
+                new ChangeEvents(of, source, beans::version));
         if (isOwn) {
             definitions.forEach(running.beans().restarts()::addDefinition);
             running.beans()
@@ -144,7 +140,8 @@ public final class PropertyUpdates
                     LOG,
                     source.beans()
                             .hiders(values.namespaces().get(0), values.values().keys()));
-            missed.addAll(running.snapshot().keysChangedSince(running.beans().properties()));
+            missed.addAll(
+                    running.beans().snapshot().keysChangedSince(running.beans().properties()));
             if (!missed.isEmpty()) {
                 onChange(Set.of());
             }
@@ -181,7 +178,7 @@ public final class PropertyUpdates
     private Map<ConfigurableApplicationContext, PropertySnapshot> takeSnapshots() {
         Map<ConfigurableApplicationContext, PropertySnapshot> snapshots = new HashMap<>();
         contexts.forEach((each, running) -> {
-            PropertySnapshot now = running.snapshot();
+            PropertySnapshot now = running.beans().snapshot();
             snapshots.put(each, now);
             missed.addAll(now.keysChangedOrMovedSince(running.beans().properties()));
         });

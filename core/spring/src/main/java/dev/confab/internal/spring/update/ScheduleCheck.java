@@ -1,13 +1,16 @@
 package dev.confab.internal.spring.update;
 
 import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.PropertySnapshot;
 import dev.confab.internal.spring.source.ValueExpression;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -32,6 +35,11 @@ final class ScheduleCheck implements Updatable {
         this.beans = beans;
         this.name = name;
         this.values = values;
+    }
+
+    @Override
+    public Stream<ConfigurationPropertyName> roots(PropertySnapshot properties) {
+        return values.stream().flatMap(value -> value.expression().roots(properties));
     }
 
     @Override

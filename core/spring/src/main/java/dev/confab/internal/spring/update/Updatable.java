@@ -1,10 +1,13 @@
 package dev.confab.internal.spring.update;
 
 import dev.confab.internal.spring.source.ChangedProperties;
+import dev.confab.internal.spring.source.PropertySnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /** Something of the application that takes properties when they change. Its updates are called one at a time, on a thread of their own. */
 interface Updatable {
@@ -18,6 +21,14 @@ interface Updatable {
     record Failure(Predicate<ChangedProperties> isCausedBy, String reason) {}
 
     boolean isTouchedBy(ChangedProperties changed);
+
+    /**
+     * Only a change at or below one of these names touches it; the empty name stands for any change. They hold until such a change comes,
+     * or the properties get another {@linkplain PropertySnapshot#hasLayoutOf layout}.
+     */
+    default Stream<ConfigurationPropertyName> roots(PropertySnapshot properties) {
+        return Stream.of(ConfigurationPropertyName.EMPTY);
+    }
 
     /**
      * Takes the present values, all of one revision. May run code of the application that blocks.

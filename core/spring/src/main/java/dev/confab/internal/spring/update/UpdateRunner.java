@@ -63,6 +63,10 @@ public final class UpdateRunner {
                 e -> LOG.warn("{} is not updated yet", target, e));
     }
 
+    Updatable target() {
+        return target;
+    }
+
     /** Updates the target if the change concerns it. Returns when that is done, or when it takes too long. */
     void update(ChangedProperties changed) {
         begin(changed);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -55,6 +56,11 @@ final class ValueBean implements Updatable {
         this.bean = bean;
         this.points = reads.of(name).points();
         points.forEach(point -> recordTextsAndWarn(point, start));
+    }
+
+    @Override
+    public Stream<ConfigurationPropertyName> roots(PropertySnapshot properties) {
+        return points.stream().flatMap(point -> point.expression().roots(properties));
     }
 
     @Override
