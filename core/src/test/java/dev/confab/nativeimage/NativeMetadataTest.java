@@ -41,6 +41,7 @@ final class NativeMetadataTest {
             CaffeineClasses.add(type, metadata);
         }
         JsonRecords.addOptions(classes, metadata);
+        addUrlHandlers(metadata);
         metadata.addResources(Packaging.class.getName(), "META-INF/maven/dev.confab/*/pom.properties");
         // The meta-schemas and messages of json-schema, which has no metadata.
         metadata.addResources("dev.confab.internal.validation.JsonSchema", "draft2020-12.json");
@@ -96,6 +97,17 @@ final class NativeMetadataTest {
                         // Need no metadata: a native image has no jars to compare, and no application to undeploy.
                         "LinkedRecords",
                         "NettyVersions");
+    }
+
+    /** From 25.1 on, GraalVM loads the handler of a URL by its name. */
+    private static void addUrlHandlers(Metadata metadata) {
+        classes.stream()
+                .filter(type -> type.mentions("toURL") && type.mentions("URLConnection"))
+                .forEach(user -> List.of("http", "https")
+                        .forEach(protocol -> metadata.addType(
+                                user.name(),
+                                "sun.net.www.protocol." + protocol + ".Handler",
+                                Metadata.method("<init>"))));
     }
 
     private static boolean reflects(LibraryClass type) {
