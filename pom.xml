@@ -1076,6 +1076,7 @@
       <!-- Native images and their tests; needs GraalVM's native-image on the PATH. With -Dconfab.images.skip, it only compiles them. -->
       <id>native</id>
       <modules>
+        <module>core/native/cli</module>
         <module>core/native/voter</module>
         <module>core/native/shop</module>
         <module>core/native</module>

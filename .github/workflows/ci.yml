@@ -76,3 +76,29 @@ jobs:
           java-version: 17
           cache: maven
       - run: mvn test
+
+  executable:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: graalvm/setup-graalvm@v1 # sets GRAALVM_HOME and JAVA_HOME
+        with:
+          distribution: graalvm-community
+          java-version: 25
+          cache: maven
+      - run: >-
+          mvn verify -Pnative -pl core/native/cli -am -Dconfab.image.optimization=2
+          -Dtest=none -Dit.test=ExecutableIT -Dfailsafe.failIfNoSpecifiedTests=false
+      - uses: actions/upload-artifact@v7
+        with:
+          name: confab-${{ runner.os }}-${{ runner.arch }}
+          path: core/native/cli/target/confab-*-native.tar.gz
+          if-no-files-found: error

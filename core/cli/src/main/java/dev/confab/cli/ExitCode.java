@@ -12,7 +12,7 @@ public final class ExitCode {
     public static final int REFUSED = 1;
 
     /** The command line or a value on it is not right. */
-    static final int WRONG_CALL = 2;
+    public static final int WRONG_CALL = 2;
 
     /** The cluster did not answer in time, or nobody leads it. */
     public static final int NO_QUORUM = 3;

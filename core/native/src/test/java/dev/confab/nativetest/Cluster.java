@@ -28,9 +28,6 @@ final class Cluster implements AutoCloseable {
     static final int SIZE = 3;
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private static final String LACK =
-            "RegistrationError|Unsupported(Feature|Charset)|ClassNotFound|NoClassDef|NoSuch(Method|Field)";
-
     private final Path home;
     private final TestIssuer issuer;
     private final List<String> addresses = FreePorts.addresses(SIZE);
@@ -136,7 +133,7 @@ final class Cluster implements AutoCloseable {
     public void close() {
         programs.forEach(Program::close);
         nodes.values().parallelStream().forEach(Confab::close);
-        programs.forEach(program -> assertThat(program.log()).doesNotContainPattern(LACK));
+        programs.forEach(program -> assertThat(program.log()).doesNotContainPattern(Program.LACK));
     }
 
     private List<String> arguments(int number) {

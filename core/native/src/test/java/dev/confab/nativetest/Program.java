@@ -2,7 +2,6 @@ package dev.confab.nativetest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -16,6 +15,10 @@ import java.util.concurrent.TimeUnit;
 
 /** A process under test. Its output is appended to a log. Confined to the test's thread. */
 final class Program implements AutoCloseable {
+
+    /** Matches the log of an image that lacks a registration. */
+    static final String LACK =
+            "RegistrationError|Unsupported(Feature|Charset)|ClassNotFound|NoClassDef|NoSuch(Method|Field)";
 
     private static final long PATIENCE_SECONDS = 180;
     private static final String ENDED = "the process has ended";
@@ -79,10 +82,15 @@ final class Program implements AutoCloseable {
         return read(log);
     }
 
-    /** Sends SIGTERM, and waits for the end. */
-    void stop() {
+    /** Sends SIGTERM, waits for the end, and returns the exit code. */
+    int stop() {
         process.toHandle().destroy();
-        await().atMost(PATIENCE_SECONDS, TimeUnit.SECONDS).until(() -> !isAlive());
+        return awaitExitCode();
+    }
+
+    int awaitExitCode() {
+        assertThat(process.onExit()).as(this::log).succeedsWithin(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        return process.exitValue();
     }
 
     /** Kills it. */
