@@ -55,6 +55,24 @@
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>
 
+    <!-- Only for the command wide, which finds them in target/lib-wide. -->
+    <dependency>
+      <groupId>dev.confab</groupId>
+      <artifactId>confab-cli</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <scope>provided</scope>
+    </dependency>
+
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -105,6 +123,18 @@
               <includeScope>runtime</includeScope>
               <excludeGroupIds>dev.confab.parts</excludeGroupIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>wide-class-path</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <excludeGroupIds>dev.confab.parts</excludeGroupIds>
+              <outputDirectory>${project.build.directory}/lib-wide</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -2,6 +2,7 @@ package dev.confab.benchmarks;
 
 import dev.confab.benchmarks.peers.Peers;
 import dev.confab.benchmarks.rivals.Rivals;
+import dev.confab.benchmarks.wide.Wide;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,7 +17,7 @@ import java.util.Map;
  * <pre>java -jar benchmarks/target/benchmarks.jar [--quick] all | names as in {@link #harnesses}</pre>
  *
  * The fleet is simulated, in virtual time, and has a report of its own: see {@link FleetReport} and
- * {@link WholeReport}. So have the comparisons with other products: see {@link Peers} and {@link Rivals}.
+ * {@link WholeReport}. So have the comparisons with other products: see {@link Peers} and {@link Rivals}. So has {@link Wide}.
  */
 public final class Main {
 
@@ -45,6 +46,7 @@ public final class Main {
         all.put("subject", new SubjectReads());
         all.put("flags", new FlagReads());
         all.put("ofrep", new OfrepLoad());
+        all.put("commands", new CommandTimes());
         all.put("heap", new EntryHeap());
         all.put("history", new HistoryReads());
         all.put("readers", new ReaderCosts());
@@ -73,6 +75,9 @@ public final class Main {
         }
         if (names.remove("rivals")) {
             System.exit(Rivals.run(names, System.out));
+        }
+        if (names.remove("wide")) {
+            System.exit(Wide.launch(names));
         }
         Scale scale = names.remove("--quick") ? Scale.QUICK : Scale.FULL;
         Map<String, Harness> all = harnesses();

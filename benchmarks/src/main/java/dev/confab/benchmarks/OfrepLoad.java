@@ -24,13 +24,14 @@ import java.util.stream.IntStream;
 
 /**
  * How many answers with all flags {@code confab agent --ofrep} gives. The agent has a JVM of its own, from the jar that {@code -Dcli}
- * names. Each connection asks for a new subject as soon as it has its answer. Needs Linux.
+ * names, with the options of {@code -DagentOptions}. Each connection asks for a new subject as soon as it has its answer. Needs Linux.
  */
 final class OfrepLoad implements Harness {
     private static final List<Integer> FLAG_COUNTS = List.of(50, 1_000);
     private static final int CONNECTIONS = 8;
     private static final int WARM_UPS = 6;
-    private static final String HEAP = "-Xmx64m";
+    private static final String JVM_OPTIONS =
+            System.getProperty("agentOptions", "-Xmx64m").strip();
     private static final String LENGTH = "Content-Length: ";
 
     @Override
@@ -69,7 +70,8 @@ final class OfrepLoad implements Harness {
                         ImportMode.REPLACE)
                 .join();
         return Child.start(
-                List.of(HEAP, "-XX:+ExitOnOutOfMemoryError", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"),
+                List.of(("-XX:+ExitOnOutOfMemoryError -Dorg.slf4j.simpleLogger.defaultLogLevel=warn " + JVM_OPTIONS)
+                        .split("\\s+")),
                 jar,
                 "dev.confab.cli.Main",
                 "agent",
@@ -103,7 +105,7 @@ final class OfrepLoad implements Harness {
         long residentMib = ReaderCosts.field(agent.process().pid(), "status", "VmHWM") >> 10;
         return spread(rates).text("%,.0f") + " a second, " + latencies.summary() + ", "
                 + spread(microsAFlag).text("%.2f") + " µs of processor time a flag, " + residentMib
-                + " MiB resident with " + HEAP;
+                + " MiB resident with " + (JVM_OPTIONS.isEmpty() ? "no options" : JVM_OPTIONS);
     }
 
     /** Returns the number of answers. */

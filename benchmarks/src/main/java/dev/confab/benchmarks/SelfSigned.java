@@ -64,7 +64,7 @@ public final class SelfSigned implements AutoCloseable {
                         "-----END " + label + "-----"));
     }
 
-    Tls tls(String name) {
+    public Tls tls(String name) {
         return tls(home, name);
     }
 

@@ -1,0 +1,47 @@
+package dev.confab.benchmarks.wide;
+
+import static dev.confab.benchmarks.wide.Site.APP;
+import static dev.confab.benchmarks.wide.Site.BIG;
+
+import java.util.List;
+
+/** The routes that scripts and clients use. */
+final class HttpRows {
+
+    static final String PUT = "http put";
+    static final String PUT_AND_WAIT = "http put and wait";
+
+    private HttpRows() {}
+
+    static void addTo(Catalog<Site> rows) {
+
+        rows.same("http get", get("keys/" + BIG + "/domain"));
+        rows.same(PUT, s -> () -> s.api().put("keys/" + APP + "/k", s.next()));
+        rows.same(
+                PUT_AND_WAIT,
+                s -> () -> s.api().get("adoption?revision=" + s.api().put("keys/" + APP + "/k", s.next())));
+        rows.same("http put, large namespace", s -> () -> s.api().put("keys/" + BIG + "/k", s.next()));
+        rows.same(
+                "http dry run, large namespace",
+                s -> () -> s.api().send("PUT", "keys/" + BIG + "/k?dryRun=true", s.next()));
+        rows.same("http namespace", get("namespaces/" + APP));
+        for (String path : List.of("namespaces/" + BIG, "layers/" + BIG + "?format=yaml", "excerpts/" + BIG)) {
+            rows.growing("http put, then " + path, s -> () -> {
+                s.api().put("keys/" + BIG + "/k", s.next());
+                return s.api().get(path);
+            });
+        }
+        rows.growing("http origins, large namespace", get("origins/" + BIG));
+        rows.growing("http all namespaces", get("namespaces"));
+        rows.same("http status", get("status"));
+        rows.same("http head", get("head?sync=true"));
+        rows.same("http history of all", get("history?last=20"));
+        rows.same("http history of a key", get("history/" + APP + "?key=service.part0.url-0"));
+        rows.same("http history of a key, large namespace", get("history/" + BIG + "?key=gateway.routes.r0.uri"));
+        rows.growing("http search", s -> () -> s.api().send("POST", "searches", "{'text':'host17.example/42'}"));
+    }
+
+    static Row.SetUp<Site> get(String path) {
+        return s -> () -> s.api().get(path);
+    }
+}
