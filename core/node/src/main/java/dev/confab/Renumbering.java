@@ -18,6 +18,7 @@ import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
 import dev.confab.model.VersionedValue;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,15 +123,27 @@ final class Renumbering {
                 List.of(new Condition.Unchanged(name, state.namespace(name).revision())));
         List<Assignment> assignments = new ArrayList<>(List.of(new Assignment(name, ImportMode.MERGE, whole)));
         KeyOrder present = KeyOrder.of(state, name);
-        if (!present.isEmpty() && !whole.isEmpty()) {
-            List<String> renamed = present.sort(state.namespace(name).keys()).stream()
-                    .map(key -> seen.containsKey(key) ? newNames.getOrDefault(key, list.name()) : key)
-                    .filter(key -> values.containsKey(key) || !ListKeys.isIn(list.name(), key))
-                    .distinct()
-                    .toList();
-            OrderWrites.placing(state, name, renamed).ifPresent(assignments::add);
+        if (!present.isEmpty() && !whole.isEmpty() && !keepsOrder(present)) {
+            OrderWrites.placing(
+                            state, name, renamed(present, state.namespace(name).keys()))
+                    .ifPresent(assignments::add);
         }
         conditions.add(new Condition.Unchanged(SystemNamespaces.order(name), state.revision()));
         return new Command.Assign(conditions, assignments);
+    }
+
+    /** Whether the items only move to keys that have the right places already. Then the rest of the namespace need not be sorted. */
+    private boolean keepsOrder(KeyOrder order) {
+        return seen.keySet().containsAll(values.keySet())
+                && renamed(order, seen.keySet()).equals(order.sort(values.keySet()));
+    }
+
+    /** Sorts those present keys, and returns what they are called afterwards. */
+    private List<String> renamed(KeyOrder order, Collection<String> keys) {
+        return order.sort(keys).stream()
+                .map(key -> seen.containsKey(key) ? newNames.getOrDefault(key, list.name()) : key)
+                .filter(key -> values.containsKey(key) || !ListKeys.isIn(list.name(), key))
+                .distinct()
+                .toList();
     }
 }

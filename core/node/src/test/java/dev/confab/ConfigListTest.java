@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.format.ConfigFormat;
 import dev.confab.model.ImportMode;
 import dev.confab.model.InvalidValueException;
 import dev.confab.model.Outcome;
@@ -17,11 +18,13 @@ import dev.confab.schema.Rule;
 import dev.confab.sealing.SealKey;
 import dev.confab.sealing.SealedException;
 import dev.confab.settings.Setting;
+import dev.confab.testing.Measured;
 import dev.confab.testing.TestCluster;
 import dev.confab.testing.TestSealKey;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -62,6 +65,43 @@ final class ConfigListTest {
         assertThat(map.list("none").items()).isEmpty();
         assertThatThrownBy(map.list("routes")::items).hasMessageContaining("call records()");
         assertThatThrownBy(() -> map.list("bad").put(List.of(1))).hasMessageContaining("bad[0] is not");
+    }
+
+    @Test
+    void shouldNotSortTheOtherKeysToRemoveAnItem() {
+        long few = allocatedByRemoval(confab.map("few"), 500);
+        long many = allocatedByRemoval(confab.map("many"), 5_000);
+
+        assertThat(many).isLessThan(few * 3 / 2);
+    }
+
+    /** The least of several calls, each of which builds the command on this thread. */
+    private static long allocatedByRemoval(ConfigMap map, int keys) {
+        Map<String, String> unsorted = new LinkedHashMap<>();
+        IntStream.range(0, 6).forEach(i -> unsorted.put("hosts[" + i + "]", "h" + i));
+        IntStream.range(0, keys).forEach(i -> unsorted.put("key" + (keys - i), "1"));
+        map.importValues(unsorted, ImportMode.REPLACE).join();
+        long least = IntStream.range(0, 5)
+                .mapToLong(run -> Measured.allocatedBytes(
+                        () -> map.list("hosts").removeItem(0).join()))
+                .min()
+                .orElseThrow();
+        assertThat(map.export(ConfigFormat.PROPERTIES).lines()).startsWith("hosts[0]=h5", "key" + keys + "=1");
+        return least;
+    }
+
+    @Test
+    void shouldMoveAnItemWithTheOrderOfItsKeys() {
+        ConfigMap map = confab.map("app");
+        Map<String, String> values = new LinkedHashMap<>();
+        List.of("z", "routes[0].a", "routes[0].b", "routes[1].b", "routes[1].a", "c")
+                .forEach(key -> values.put(key, "1"));
+        map.importValues(values, ImportMode.REPLACE).join();
+
+        map.list("routes").removeItem(0).join();
+
+        assertThat(map.export(ConfigFormat.PROPERTIES).lines())
+                .containsExactly("z=1", "routes[0].b=1", "routes[0].a=1", "c=1");
     }
 
     @Test
