@@ -79,7 +79,7 @@ public final class ExplainCommand extends ClusterCommand {
                 .with(RolloutNotices.of(cluster, origins.layers()));
     }
 
-    /** A node of 0.10.0 refuses the parameter, and sends all keys without it. A refusal for another reason comes again. */
+    /** A node of 0.10.0 refuses the parameter, and sends all keys without it. Any other refusal recurs in the retry. */
     private OriginsView origins(ClusterClient cluster, ApiRequest ofAllKeys) {
         try {
             return cluster.send(ofAllKeys.withText("key", key), OriginsView.class);

@@ -43,7 +43,7 @@ final class HistoryWalk {
     private long withoutNamespace;
     private long newestDropped;
 
-    /** Whether the node selects the commits of a subtree. One of 0.10.0 refuses the parameter. */
+    /** Whether the node selects the commits of a subtree. A node of 0.10.0 refuses the parameter. */
     private boolean canSelect = true;
 
     /** The newest revision that is too old to be asked for. */
@@ -108,7 +108,7 @@ final class HistoryWalk {
             try {
                 return cluster.send(nextPage(all.withText("in", tree.root()), commitsMax - shown), AuditView.class);
             } catch (RefusedException e) {
-                canSelect = false; // a refusal for another reason comes again
+                canSelect = false; // any other refusal recurs below
             }
         }
         return cluster.send(nextPage(all, tree == null ? commitsMax - shown : PAGE_COMMITS_MAX), AuditView.class);

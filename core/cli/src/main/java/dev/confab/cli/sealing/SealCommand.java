@@ -1,6 +1,5 @@
 package dev.confab.cli.sealing;
 
-import dev.confab.cli.ClusterCommand;
 import dev.confab.cli.ProgramCommand;
 import dev.confab.cli.RawOption;
 import dev.confab.cli.RefusedException;
@@ -107,9 +106,7 @@ public final class SealCommand extends ProgramCommand {
     }
 
     private PublicSealKey presentKey(ClusterClient cluster) {
-        if (cluster.isUnknown(namespace)) {
-            program().warn(ClusterCommand.unknown(namespace));
-        }
+        cluster.warnIfUnknown(namespace);
         LayerList.usual(namespace).forEach(layer -> rules.put(layer, cluster.readableRules(layer)));
         return cluster.sealKey(namespace).orElseThrow(() -> new RefusedException(SealingCommand.notSealed(namespace)));
     }

@@ -221,7 +221,7 @@ public final class CommandSender implements Steppable {
         left.forEach(pendingCommand -> pendingCommand.fail("this node was closed"));
     }
 
-    /** Sends what waits, unless a batch is under way. Call it if there may be a way to the leader now. */
+    /** Sends the pending commands, unless a batch is in flight. Call it if the leader may have become reachable. */
     public void pump() {
         Flight next;
         synchronized (this) {
@@ -287,8 +287,8 @@ public final class CommandSender implements Steppable {
                 takeBack(returned, false);
             } else if (!hasAnswers && isCurrent) {
                 onUnanswered(returned, cause);
-                if (!(cause instanceof NotLeaderException
-                        && hasNewLeader(returned))) { // a referral is followed at once
+                boolean isReferred = cause instanceof NotLeaderException && hasNewLeader(returned);
+                if (!isReferred) {
                     return; // sent again with the next tick: whoever leads then needs a moment
                 }
             } else if (hasAnswers) {

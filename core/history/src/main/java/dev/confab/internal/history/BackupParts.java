@@ -26,7 +26,7 @@ final class BackupParts extends AbstractList<byte[]> {
 
     private final List<RecordLocation> locations = new ArrayList<>();
 
-    /** The last locations, which wait on the heap until they are worth a write. */
+    /** The last parts, which stay on the heap until they fill a batch. */
     private final List<RecordLocation.Kept> batch = new ArrayList<>();
 
     private final RecordReader files = new RecordReader();

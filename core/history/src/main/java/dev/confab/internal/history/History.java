@@ -504,7 +504,7 @@ public final class History implements ReplicaObserver, AutoCloseable {
         return reads.auditBytes(range, names, bytesMax);
     }
 
-    /** A node without a disk drops the commits that exceed the bound of their namespace, although it keeps older ones of others. */
+    /** The newest dropped commit in that range. A node without a disk drops the commits that exceed the bound of their namespace. */
     public Optional<Long> newestDropped(HistoryRange range) {
         return reads.newestDropped(range);
     }

@@ -107,7 +107,7 @@ final class HistoryOperations {
         List<AuditedCommit> commits = new ArrayList<>();
         Set<HistoryRange> holes = new LinkedHashSet<>();
         Optional<String> in = call.query().find("in").map(Prefixes::require);
-        // With the grants, or where a page ends would tell of commits that the caller may not read.
+        // Checks the grants too: otherwise the end of a page would reveal commits that the caller may not read.
         Predicate<String> names = in.isEmpty() ? null : name -> Prefixes.covers(in.get(), name) && call.mayRead(name);
         HistoryPager pager = new HistoryPager(call, null, null);
         HistoryRange asked = HistoryRange.last(1).upTo(pager.next().orElseThrow());

@@ -67,12 +67,12 @@ final class HistoryPager {
         return next.isPresent() && !isFull() && scanned < SCANNED_MAX;
     }
 
-    /** Of the pager's namespace, which needs no more commits than the page takes. */
+    /** The next range of the pager's namespace, with no more commits than fit the page. */
     HistoryRange nextPiece() {
         return piece(Objects.requireNonNull(namespace), next.orElseThrow(), Math.min(PIECE_COMMITS, commitsLeft));
     }
 
-    /** Of the audit, which skips commits that the caller may not read. */
+    /** The next range of the audit. It may exceed the page, because commits that the caller may not read are skipped. */
     HistoryRange nextAuditPiece(@Nullable Predicate<String> names) {
         HistoryRange range = range(PIECE_COMMITS, next.orElseThrow());
         return reserve(call.node().history().auditBytes(range, names, PIECE_BYTES), range.upTo());
@@ -91,7 +91,7 @@ final class HistoryPager {
         return HistoryRange.last(commits).after(since).upTo(upTo);
     }
 
-    /** Returns the range of the commits with those sizes. */
+    /** Reserves memory for commits of those sizes, and returns their range. */
     private HistoryRange reserve(List<Integer> sizes, long upTo) {
         int count = sizes.size();
         long bytes = sizes.stream().mapToLong(Integer::longValue).sum();

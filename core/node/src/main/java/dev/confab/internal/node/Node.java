@@ -226,7 +226,7 @@ public final class Node extends Instance {
 
     private void open(boolean hasBeans) {
         beginReadinessCheck(); // before others change what it looks at
-        // A new node has its first commits before the member table, so its first sync finds nobody to ask.
+        // A new node receives its first commits before the member table, so its first sync has no peer to ask.
         var unusedRetry = network.firstPeer.thenRunAsync(writing.sender::pump, threads.loop());
         network.open();
         if (hasBeans) {

@@ -23,12 +23,12 @@ final class FanoutLoad {
 
     static final long VOTER_WINDOW_NANOS = 100_000_000L;
 
-    /** All places together send last pieces no faster than a voter answers. */
+    /** The rate at which a last piece is assumed to leave: one place's share of a voter's limit. */
     static final int PLACE_BYTES_PER_WINDOW = VOTER_BYTES_MAX / FAR_MAX;
 
     private final long servedNanos;
 
-    /** The peers that are far behind and have a place here, each with the time at which it ends. */
+    /** The peers that are far behind and have a place here, each with the time at which its place expires. */
     private final Map<PeerId, Long> served = new LinkedHashMap<>();
 
     private final Set<PeerId> sentAway = new LinkedHashSet<>();

@@ -27,7 +27,7 @@ final class BeanIndex {
      * Returns the beans to ask, and brings the index up to date. These are all beans, unless only plain values have changed.
      *
      * @param changed all that changed since the last call
-     * @param version another number after each change of the known beans
+     * @param version changes whenever the known beans do
      */
     Set<String> advance(ChangedProperties changed, long version) {
         PropertySnapshot before = indexed;
