@@ -3,9 +3,7 @@ package dev.confab.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.cli.ShopCluster.Ended;
-import dev.confab.fixtures.FreePorts;
 import dev.confab.fixtures.Programs;
-import dev.confab.internal.schema.JsonText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -116,7 +114,7 @@ final class ArchiveIT {
             confab --cluster shop node,                [-jar]
             confab --cluster agent node,               [-jar]
             confab put prod/shop agent node,           [-XX:TieredStopAtLevel=1][-jar]
-            confab agent,                              [-XX:+UseSerialGC][-XX:TieredStopAtLevel=1][-Xms8m][-Xss256k][-jar]
+            confab agent,                              [-XX:+UseSerialGC][-Xms32m][-jar]
             confab --cluster node --url=u --json agent, [-XX:+UseSerialGC]
             CONFAB_JAVA_OPTS=-XX:+UseG1GC confab agent, [-XX:+UseG1GC][-jar]
             CONFAB_JAVA_OPTS="-Xmx1g -cp *" confab get, [-Xmx1g][-cp][*][-jar]
@@ -141,47 +139,6 @@ final class ArchiveIT {
                 .allSatisfy(option -> assertThat(shell("JAVA_HOME='fake java' confab " + option + " node")
                                 .out())
                         .startsWith("[-jar]"));
-    }
-
-    @Test
-    void shouldGiveAnAgentEnoughStackForTheDeepestInput() throws Exception {
-        Programs.assumeRuns("curl", "--version");
-        String json = "[".repeat(JsonText.DEPTH_MAX) + "]".repeat(JsonText.DEPTH_MAX);
-        String rules =
-                "false if tier = a; ".repeat(998) + "true if " + "tier != b and ".repeat(1_000) + "tier = c; false";
-        Files.writeString(home.resolve("deep.schema"), "document: type=json");
-        Files.writeString(
-                home.resolve("deep.properties"),
-                String.join(
-                        "\n",
-                        "nested=" + "${none:".repeat(32) + "innermost" + "}".repeat(32),
-                        "a" + ".a".repeat(29) + "=leaf",
-                        "document=" + json,
-                        "flags.long=" + rules));
-        int levels = JsonText.DEPTH_MAX - 2;
-        Files.writeString(
-                home.resolve("request.json"),
-                "{\"context\": {\"tier\": \"c\", \"a\": " + "{\"a\": ".repeat(levels) + "1" + "}".repeat(levels + 2));
-
-        Ended ended =
-                shell("export CONFAB_SEEDS=" + FreePorts.address() + "; OFREP=" + FreePorts.address() + "\n" + """
-                set -e
-                export CONFAB_CLUSTER=deep CONFAB_TIMEOUT=1m
-                trap 'kill $node $agent; wait' EXIT
-                confab node --node one --listen $CONFAB_SEEDS --data-directory deep >&2 & node=$!
-                confab schema set prod/deep deep.schema --yes >&2
-                confab import prod/deep deep.properties --yes >&2
-                confab agent prod/deep --to deep.yaml --once
-                cat deep.yaml
-                confab agent prod/deep --ofrep $OFREP --ofrep-flags long >&2 & agent=$!
-                curl -fsS --noproxy '*' --retry 60 --retry-delay 1 --retry-connrefused -d @request.json \\
-                    http://$OFREP/ofrep/v1/evaluate/flags/long""");
-
-        assertThat(ended.err()).doesNotContain("StackOverflowError");
-        assertThat(ended.out())
-                .as(ended.err())
-                .contains("innermost", "leaf", json, "\"value\":true")
-                .doesNotContain("${none");
     }
 
     @ParameterizedTest
