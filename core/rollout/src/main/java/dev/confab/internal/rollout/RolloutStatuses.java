@@ -167,14 +167,18 @@ public record RolloutStatuses(
         });
         Comparison changes =
                 Comparison.of(namespace + "@" + state.revision(), before, namespace + " (rollout " + id + ")", after);
-        NamespaceContent stable = NamespaceContent.of(state, namespace);
+        return Comparisons.withSealed(
+                changes.added().isEmpty() ? changes : withPlacesOfAdded(changes, NamespaceContent.of(state, namespace)),
+                state.seals().covers(namespace));
+    }
+
+    /** Goes through all keys of the namespace. A rollout moves no key that exists. */
+    private static Comparison withPlacesOfAdded(Comparison changes, NamespaceContent stable) {
         Map<String, @Nullable VersionedValue> candidates = new HashMap<>();
         changes.removed().keySet().forEach(key -> candidates.put(key, null));
         changes.added().forEach((key, value) -> candidates.put(key, new VersionedValue(value, 1, 1)));
         NamespaceContent promoted = new NamespaceContent(stable.values().with(candidates), stable.order(), null);
-        return Comparisons.withSealed(
-                Comparisons.withEffects(changes, stable, promoted),
-                state.seals().covers(namespace));
+        return Comparisons.withEffects(changes, stable, promoted);
     }
 
     private String localState(State state, RolloutRecord rollout) {
