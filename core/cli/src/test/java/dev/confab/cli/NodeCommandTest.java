@@ -7,6 +7,8 @@ import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.fixtures.FreePorts;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +41,9 @@ final class NodeCommandTest {
                 confab.limits.key-bytes=64
                 confab.namespace=of/an/application
                 """.formatted(address, address));
-        FutureTask<Ended> node = new FutureTask<>(() -> run("node", "--label=rack=7"));
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        FutureTask<Ended> node = new FutureTask<>(() -> ShopCluster.run(
+                InputStream.nullInputStream(), out, false, Map.of("HOME", home.toString()), "node", "--label=rack=7"));
         Thread thread = new Thread(node);
 
         // when
@@ -49,6 +53,7 @@ final class NodeCommandTest {
         try {
             status = run("status", "--json", "--timeout=60s");
             tooLong = run("put", "a", "k".repeat(65), "1");
+            await().atMost(ShopCluster.PATIENCE).until(() -> out.size() > 0); // the commands may be quicker
         } finally {
             thread.interrupt();
         }

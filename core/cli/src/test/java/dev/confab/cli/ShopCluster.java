@@ -263,7 +263,16 @@ final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationCon
     }
 
     private static Ended run(InputStream in, boolean isTerminal, Map<String, String> environment, String... arguments) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        return run(in, new ByteArrayOutputStream(), isTerminal, environment, arguments);
+    }
+
+    /** The caller can read the output while the command runs. */
+    static Ended run(
+            InputStream in,
+            ByteArrayOutputStream out,
+            boolean isTerminal,
+            Map<String, String> environment,
+            String... arguments) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Scanner typed = new Scanner(in, StandardCharsets.UTF_8);
         Console console = new Console(
