@@ -95,7 +95,7 @@ final class Routes {
             Route.json("PUT /v1/schemas/{namespace}", "dryRun", WITH_BODY, SchemaOperations::write),
             Route.json("PATCH /v1/schemas/{namespace}", "dryRun", WITH_BODY, SchemaOperations::write),
             Route.json("PUT /v1/descriptions/{namespace}", "dryRun key", WITH_BODY, SchemaOperations::describe),
-            Route.tagged("/v1/pending", "details after pageBytes", MEMORY, PendingOperations::list),
+            Route.tagged("/v1/pending", "details after pageBytes", BLOCKING, PendingOperations::list),
             Route.json("DELETE /v1/pending/{pending}", "", BLOCKING, PendingOperations::cancel),
             Route.json("GET /v1/rollouts", "open digests after pageBytes", MEMORY, RolloutOperations::list),
             Route.json("POST /v1/rollouts", "dryRun fromPlan", WITH_BODY, RolloutOperations::start),
