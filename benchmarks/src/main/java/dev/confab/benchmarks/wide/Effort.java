@@ -18,7 +18,7 @@ record Effort(int scale, Duration span, int samplesMin) {
 
     /** For the rows of a {@link Target}. */
     Effort longer() {
-        return new Effort(scale, span.multipliedBy(6), samplesMin);
+        return isJudged() ? new Effort(scale, span.multipliedBy(6), 5 * samplesMin) : this;
     }
 
     boolean isJudged() {
