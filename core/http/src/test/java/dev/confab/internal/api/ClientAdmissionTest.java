@@ -175,11 +175,11 @@ final class ClientAdmissionTest {
         }
     }
 
-    /** Returns the query that waits for it. */
+    /** Returns the query that waits for it. The newest revision may be a compaction, which concerns no client. */
     private String write(String path) {
-        admin.send("PUT keys/" + path + " 1").is("200");
+        long revision = admin.send("PUT keys/" + path + " 1").json().number("revision");
         gateway.sync().join();
-        return "?wait=10s&revision=" + gateway.token().revision();
+        return "?wait=10s&revision=" + revision;
     }
 
     private static Confab client(String name, ClientOptions options) {
