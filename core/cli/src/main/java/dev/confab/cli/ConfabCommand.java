@@ -89,6 +89,7 @@ public final class ConfabCommand {
     /** Runs one command and returns its {@link ExitCode}. */
     static int run(Console console, Map<String, String> environment, String... arguments) {
         ConfabCommand program = new ConfabCommand(console, environment);
+        TrustStoreCheck.warning(System.getProperties()).ifPresent(program::warn);
         int exitCode = LiteralArguments.configure(CommandTree.of(program, console, List.of(arguments)))
                 .execute(arguments);
         console.flush();

@@ -317,6 +317,8 @@ final class ExecutableIT {
                 .doesNotStartWith("exit 0")
                 .contains("certificate");
         shell.succeed("CONFAB_JAVA_OPTS='" + options + "' confab limits" + HTTPS);
+        assertThat(shell.run("CONFAB_JAVA_OPTS=-Djavax.net.ssl.trustStore=trusted.p12 confab limits" + HTTPS))
+                .contains("the trust store trusted.p12 cannot be used: it shows no certificate");
     }
 
     @Test
