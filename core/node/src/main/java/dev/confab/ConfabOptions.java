@@ -591,7 +591,7 @@ public final class ConfabOptions {
                     Objects.requireNonNullElseGet(node, () -> founders > 0 ? PodDefaults.name() : PeerId.of("node"));
             NodeOptions options = nodeOptions(name, addresses, history, keyring);
             if (httpApi != null) {
-                httpApi.check(!tokenIssuers.isEmpty());
+                httpApi.check(!tokenIssuers.isEmpty() || options.hasNamedVoters());
             }
             OptionChecks.check(options, isSingle, httpApi == null ? null : httpApi.address());
             return new ConfabOptions(options, null, this);

@@ -2,12 +2,14 @@ package dev.confab.internal.local;
 
 import dev.confab.access.TokenIssuer;
 import dev.confab.gossip.Discovery;
+import dev.confab.gossip.transport.Tls;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.history.HistoryOptions;
 import dev.confab.internal.backup.BackupLocation;
 import dev.confab.internal.gossip.membership.NodeMetadata;
 import dev.confab.internal.gossip.membership.Seed;
+import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.raft.TimeoutScale;
 import dev.confab.internal.replica.Bundle;
 import dev.confab.internal.seal.Keyring;
@@ -90,6 +92,11 @@ public record NodeOptions(
     /** Voters, spares and all histories on a disk stay whole, whatever was asked for. */
     public boolean fetchesHistoryOnDemand() {
         return isHistoryOnDemand && history.isOn() && isFollowerInMemory();
+    }
+
+    public boolean hasNamedVoters() {
+        Tls tls = protection.tls();
+        return tls != null && TlsAccess.TLS.get().voters(tls).isSet();
     }
 
     /** For calls that wait for the disk of a voter. */

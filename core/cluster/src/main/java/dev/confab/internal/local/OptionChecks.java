@@ -1,9 +1,7 @@
 package dev.confab.internal.local;
 
-import dev.confab.gossip.transport.Tls;
 import dev.confab.gossip.wire.Address;
 import dev.confab.internal.backup.BackupLocation;
-import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.text.OptionMessage;
 import dev.confab.internal.text.OptionMessage.Name;
 import java.nio.file.Path;
@@ -144,9 +142,7 @@ public final class OptionChecks {
     }
 
     private static void requireVotersForTokens(NodeOptions options) {
-        Tls tls = options.protection().tls();
-        if (!options.tokenIssuers().isEmpty()
-                && (tls == null || !TlsAccess.TLS.get().voters(tls).isSet())) {
+        if (!options.tokenIssuers().isEmpty() && !options.hasNamedVoters()) {
             throw OptionMessage.illegalArgument(
                     Name.TOKENS,
                     " needs ",

@@ -5,15 +5,18 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.ConfabOptions;
 import dev.confab.access.Right;
+import dev.confab.gossip.transport.Tls;
 import dev.confab.gossip.wire.Address;
 import dev.confab.http.HttpApi;
 import dev.confab.internal.frontend.ApiOptions;
 import dev.confab.internal.frontend.TokenFile;
 import dev.confab.internal.options.ApiProperties;
+import dev.confab.testing.TestAuthority;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -42,6 +45,15 @@ final class ApiOptionsTest {
         assertThatThrownBy(() -> build(everywhere)).hasMessageContaining("needs HttpApi.tls");
         build(everywhere.insecure());
         build(everywhere.tls(FILE, FILE));
+    }
+
+    @Test
+    void shouldNeedNoTokenFileIfItAcceptsClientTokens() {
+        Tls tls = TestAuthority.tls(TestAuthority.VOTER);
+        ConfabOptions.Builder options = ConfabOptions.builder().httpApi(HttpApi.on("127.0.0.1:7602"));
+
+        assertThatThrownBy(options.tls(tls)::build).hasMessageContaining("for the tokens of confab client add");
+        assertThatCode(options.tls(tls.voters(TestAuthority.VOTER))::build).doesNotThrowAnyException();
     }
 
     @ParameterizedTest

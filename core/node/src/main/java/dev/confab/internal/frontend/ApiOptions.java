@@ -35,15 +35,22 @@ public record ApiOptions(
             List<String> origins,
             @Nullable String proposals) {}
 
-    /** Throws an {@link IllegalArgumentException} if nobody could get in, or tokens would cross a network in the clear. May look up a host. */
-    public void check(boolean hasIssuers) {
-        if (tokens.isEmpty() && clientsFile == null && !hasIssuers) {
+    /**
+     * Throws an {@link IllegalArgumentException} if nobody could get in, or tokens would cross a network in the clear. May look up a host.
+     *
+     * @param acceptsOtherTokens whether the node accepts JWTs or client tokens, which need no file
+     */
+    public void check(boolean acceptsOtherTokens) {
+        if (tokens.isEmpty() && clientsFile == null && !acceptsOtherTokens) {
             throw OptionMessage.illegalArgument(
                     Name.API,
                     " would let nobody in, since there is no default token; give it ",
                     Name.API_TOKEN,
                     ", or the node ",
-                    Name.TOKENS);
+                    Name.TOKENS,
+                    ", or ",
+                    Name.TLS_VOTERS,
+                    " for the tokens of confab client add");
         }
         if (tls == null && !isInsecure && !LocalAddresses.resolve(address).isLoopbackAddress()) {
             throw OptionMessage.illegalArgument(
