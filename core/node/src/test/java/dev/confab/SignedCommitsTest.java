@@ -25,6 +25,7 @@ import dev.confab.internal.gossip.transport.tls.VoterSignatures;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.Canonical;
 import dev.confab.internal.state.codec.CommitCodec;
@@ -59,6 +60,7 @@ final class SignedCommitsTest {
     void shouldApplyACommitThatAFollowerInventedOnlyWithoutTheOption() throws Exception {
         try (TestCluster cluster = TestCluster.of(home, 1).believingOnlyVoters().startAll();
                 Transport liar = NettyTransport.start(TransportOptions.builder("test", PeerId.of("liar"))
+                        .supportedRules(Rules.NEWEST)
                         .tls(FOLLOWER)
                         .build());
                 LogCapture log = new LogCapture()) {

@@ -13,6 +13,7 @@ import dev.confab.internal.gossip.membership.Update;
 import dev.confab.internal.gossip.transport.NettyTransport;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportOptions;
+import dev.confab.internal.state.Rules;
 import dev.confab.testing.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,8 +32,9 @@ final class TwinTest {
     @Test
     void shouldEndTheLaterOfTwoNodesOfOneName() {
         try (TestCluster cluster = TestCluster.of(home, 1).startAll();
-                Transport member = NettyTransport.start(
-                        TransportOptions.builder("test", PeerId.of("member")).build())) {
+                Transport member = NettyTransport.start(TransportOptions.builder("test", PeerId.of("member"))
+                        .supportedRules(Rules.NEWEST)
+                        .build())) {
             Confab first = cluster.join("guest");
             // The voter would refuse its hello, so it has another seed, and the voter hears of it by gossip.
             Confab second = cluster.launch("guest", options -> options.seeds(FreePorts.address()));

@@ -12,6 +12,7 @@ import dev.confab.internal.raft.AnswersCodec;
 import dev.confab.internal.raft.Attempt;
 import dev.confab.internal.raft.NotTakenException;
 import dev.confab.internal.state.Decision;
+import dev.confab.internal.state.Rules;
 import dev.confab.internal.write.BearerToken;
 import dev.confab.internal.write.Callers;
 import dev.confab.internal.write.FixedPeers;
@@ -89,6 +90,7 @@ final class ForgedLeaderTest {
 
     private static Transport start(PeerId node, String certificate) {
         return NettyTransport.start(TransportOptions.builder("test", node)
+                .supportedRules(Rules.NEWEST)
                 .tls(TestAuthority.tls(certificate).voters(TestAuthority.VOTER))
                 .subjectRules(SubjectRules::of)
                 .build());

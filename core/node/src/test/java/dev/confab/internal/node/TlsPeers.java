@@ -7,6 +7,7 @@ import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.transport.NettyTransport;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportOptions;
+import dev.confab.internal.state.Rules;
 import dev.confab.testing.TestAuthority;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ final class TlsPeers implements AutoCloseable {
     /** Of a member without a voter's certificate that follows no rules. */
     static TransportOptions.Builder member(String name) {
         return TransportOptions.builder("test", PeerId.of(name))
+                .supportedRules(Rules.NEWEST)
                 .tls(TestAuthority.tls("orders"))
                 .secret(SECRET);
     }
