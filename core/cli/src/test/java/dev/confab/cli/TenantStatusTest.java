@@ -61,6 +61,11 @@ final class TenantStatusTest {
     }
 
     @Test
+    void shouldNameNoRevisionForLayersThatNeverChanged() {
+        assertThat(done("root", "status staging").out()).startsWith("staging\n");
+    }
+
+    @Test
     void shouldShowATenantItsOwnApplicationsRolloutsAndQuota() throws IOException {
         try (Confab own = client("acme");
                 Confab other = client("globex")) {

@@ -52,7 +52,8 @@ record NamespaceReport(NamespaceStatusView status, List<RolloutNotice> rollouts,
     }
 
     String text() {
-        String title = Escapes.line(status.namespace()) + ": its layers last changed at revision " + status.revision();
+        String title = Escapes.line(status.namespace())
+                + (status.revision() == 0 ? "" : ": its layers last changed at revision " + status.revision());
         return title + "\n" + instances() + findings() + "\n" + Escapes.lines(lines().stream());
     }
 
