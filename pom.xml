@@ -35,6 +35,7 @@
     <module>core/spring</module>
     <module>core</module>
     <module>core/client</module>
+    <module>core/bom</module>
     <module>core/cli</module>
     <module>examples</module>
     <module>examples/spring</module>
