@@ -12,7 +12,7 @@ spec:
         - podSelector:
             matchLabels: {confab-cluster: shop}
         - podSelector:             # a pod of the command line, which the service must not list
-            matchLabels: {confab-client: shop}
+            matchLabels: {confab-command: shop}
       ports:
         - {protocol: TCP, port: 7600}
         - {protocol: UDP, port: 7600}   # with a cluster secret

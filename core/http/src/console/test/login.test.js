@@ -4,7 +4,7 @@ import { Cluster } from './cluster.js';
 import { MockProvider } from './mock-providers.js';
 import { Person, startBrowser } from './person.js';
 
-/** The rows of docs/guide/console.md#identity-providers. */
+/** The rows of docs/reference/permissions.md#identity-providers. */
 const SETTINGS = {
     auth0: { tokens: { audience: 'confab' }, login: { audience: 'confab', scope: 'openid offline_access' } },
     cognito: { tokens: { audience: 'confab', 'client-id': 'console' } },
