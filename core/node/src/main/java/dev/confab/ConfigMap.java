@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * LimitExceededException} if a limit forbids them or too many wait, with {@code InvalidValueException} if values break the namespace's {@linkplain
  * ConfigSchema rules}, and with {@code ClosedException} once the node is closed. Names, keys and
  * texts that no cluster takes (blank, with control characters, not well-formed) are refused at the call itself, by an {@code
- * IllegalArgumentException}. When a future completes, this node reads what it wrote. Thread-safe.
+ * IllegalArgumentException}. If a write's outcome {@linkplain Outcome.Committed#isVisible is visible}, this node reads what it wrote. Thread-safe.
  */
 public final class ConfigMap extends ConfigView {
 

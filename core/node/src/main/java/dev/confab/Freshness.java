@@ -16,7 +16,8 @@ public sealed interface Freshness {
 
     /**
      * Confirmed, by the leader or by peers whose views go back to its confirmation, no longer ago than {@link
-     * ConfabOptions.Builder#liveWithin} says. Measured by monotonic clocks, never by wall clocks.
+     * ConfabOptions.Builder#liveWithin} says. Measured by monotonic clocks, plus the time in which the machine slept; a step of
+     * the wall clock also adds to it.
      */
     record Live(Duration viewAge) implements Freshness {
         @Override

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Where a node serves the HTTP API, and who is let in. Every request needs a bearer token: one of the {@linkplain #token files} named here,
- * one of {@code confab client add} if the voters are named, or, while grants are enforced, a JWT of the node's {@linkplain dev.confab.ConfabOptions.Builder#tokens issuers}. Immutable.
+ * one of {@code confab client add} if the voters are named, or, while grants are enforced, a JWT of the node's
+ * {@linkplain dev.confab.ConfabOptions.Builder#tokens issuers}. Immutable.
  *
  * <pre>{@code
  * options.httpApi(HttpApi.on("0.0.0.0:7602").tls(certificate, key).token("ci", tokenFile, Right.WRITE, "prod/acme"));

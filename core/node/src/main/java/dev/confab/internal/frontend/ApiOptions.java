@@ -46,9 +46,9 @@ public record ApiOptions(
                     Name.API,
                     " would let nobody in, since there is no default token; give it ",
                     Name.API_TOKEN,
-                    ", or the node ",
+                    ", or give the node ",
                     Name.TOKENS,
-                    ", or ",
+                    " for JWTs or ",
                     Name.TLS_VOTERS,
                     " for the tokens of confab client add");
         }
