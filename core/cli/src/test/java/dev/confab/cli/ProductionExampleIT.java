@@ -49,6 +49,11 @@ final class ProductionExampleIT {
                 tar -xzf "$ARCHIVE" --strip-components=1
                 """ + guide + """
                 echo '== afterwards'
+                for voter in voter-*; do
+                  until grep -q 'read its TLS files again' $voter/node.log; do sleep 0.2; done
+                done
+                rm -r orders/data
+                (cd orders && confab agent --config application.properties --once --to renewed.json && cat renewed.json)
                 confab put prod/other size 1 --config acme/confab.properties || echo "exit $?"
                 confab status --production --config operator/confab.properties
                 confab history --config operator/confab.properties
@@ -59,7 +64,7 @@ final class ProductionExampleIT {
         String[] parts = ended.out().split("== afterwards", -1);
         assertThat(parts[0]).containsSubsequence("ready for production", "\"size\": 16", "restored: ", "pool.size  16");
         assertThat(parts[1])
-                .containsSubsequence("exit 1", "ready for production", "pool.size: 16")
+                .containsSubsequence("\"size\": 16", "exit 1", "ready for production", "pool.size: 16")
                 .doesNotContain("drill", "readable by others");
         assertThat(ended.err()).contains("cert:acme needs WRITE on prod/other");
     }
@@ -82,7 +87,7 @@ final class ProductionExampleIT {
         "shop /backups a:7600 b c, a:7600",
         "shop backups a b c, an absolute path"
     })
-    void shouldMakeNothingOfWrongArguments(String arguments, String message) throws Exception {
+    void shouldCreateNoFilesIfAnArgumentIsWrong(String arguments, String message) throws Exception {
         Ended ended = shell(MAKE_FILES + arguments);
 
         assertThat(ended.exitCode()).isEqualTo(2);
@@ -90,12 +95,17 @@ final class ProductionExampleIT {
         assertThat(home).isDirectoryNotContaining("glob:**/shop*");
     }
 
-    private Ended shell(String script) throws Exception {
+    /** For the voters, the drill and the API. */
+    private static int firstOfThreeFreePorts() {
         List<Integer> ports = FreePorts.ports(10);
-        int nodePort = ports.stream() // the drill takes the next one
+        return ports.stream()
                 .filter(port -> ports.contains(port + 1) && ports.contains(port + 2))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private Ended shell(String script) throws Exception {
+        int nodePort = firstOfThreeFreePorts();
         Path out = home.resolve("out");
         Path err = home.resolve("err");
         ProcessBuilder builder = new ProcessBuilder("bash", "-c", script).directory(home.toFile());
