@@ -85,14 +85,17 @@ final class ProductionExampleIT {
         "shop /backups a b, expected 5 arguments",
         "shop /backups a b a, three different hosts",
         "shop /backups a:7600 b c, a:7600",
-        "shop backups a b c, an absolute path"
+        "shop backups a b c, an absolute path",
+        "Shop /backups a b c, lowercase",
+        "shop-0123456789-0123456789-0123456789-012 /backups a b c, at most 40",
+        "shop /back\\\\ups a b c, backslash"
     })
     void shouldCreateNoFilesIfAnArgumentIsWrong(String arguments, String message) throws Exception {
         Ended ended = shell(MAKE_FILES + arguments);
 
         assertThat(ended.exitCode()).isEqualTo(2);
         assertThat(ended.err()).contains(message);
-        assertThat(home).isDirectoryNotContaining("glob:**/shop*");
+        assertThat(home).isDirectoryNotContaining("glob:**/[sS]hop*");
     }
 
     /** For the voters, the drill and the API. */

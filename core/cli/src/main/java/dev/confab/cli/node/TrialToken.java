@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** A random token for one run of {@code confab node --console}, in a file that only this user can read. */
 record TrialToken(TemporaryDirectory directory, String fragment) implements AutoCloseable {
 
-    /** Returns null unless the API is on loopback, and nobody could get in otherwise. */
+    /** Returns null unless the API is on loopback, and has neither token files nor issuers. */
     static @Nullable TrialToken ifNeeded(ConnectionSettings settings, Consumer<String> warnings) {
         String address = settings.require(ApiProperties.PREFIX + "listen");
         if (!ListenAddress.isLoopback(address)
