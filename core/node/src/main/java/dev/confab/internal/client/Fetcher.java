@@ -4,11 +4,15 @@ import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.Head;
 import dev.confab.internal.client.ExcerptRequests.Answer;
 import dev.confab.internal.gossip.AgeClock;
+import dev.confab.internal.local.ClusterBinding;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
+import dev.confab.internal.state.ClusterSettings;
+import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.RolloutExcerpt;
+import dev.confab.internal.text.Log;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,6 +34,8 @@ final class Fetcher {
 
     /** Longer than any poll. A process that was suspended may have missed an outage without a failure. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(20);
+
+    private static final Log LOG = Log.of(Fetcher.class);
 
     private final Upstreams upstreams;
     private final Function<Upstream, ExcerptRequests> requestsTo;
@@ -137,9 +143,10 @@ final class Fetcher {
                     answer.url() + " leads to a node at " + head + ", which lacks commits of this client at "
                             + own.head() + "; if the cluster runs on an older copy of its disks, " + reset());
         }
-        boolean hasNews = own.head().isBehind(head)
-                && (answer.parts().namespaceCount() > 0
-                        || !head.epoch().equals(own.head().epoch()));
+        boolean hasNews = isForeign(own, next)
+                || (own.head().isBehind(head)
+                        && (answer.parts().namespaceCount() > 0
+                                || !head.epoch().equals(own.head().epoch())));
         long tookMillis = TimeUnit.NANOSECONDS.toMillis(clock.nanos() - askedNanos);
         onLoop(() -> {
             take(answer.url(), next, hasNews);
@@ -201,8 +208,8 @@ final class Fetcher {
     /** Takes that state if it is ahead, and ignores an older one of the same epoch. On the loop. */
     private void take(URI url, State next, boolean hasNews) throws RequestFailure {
         Head own = local.replica().state().head();
-        if (local.clusterBinding().isForeign(next)) {
-            throw foreign(url, "another cluster than the one that this client's values are from");
+        if (isForeign(local.replica().state(), next)) {
+            followSuccessor(url, next);
         } else if (local.replica().advance(next)) {
             file.ifPresent(copy -> copy.keep(url, next, hasNews ? ExcerptFile.When.SOON : ExcerptFile.When.AT_CLOSE));
         } else if (next.head().epoch().compareTo(own.epoch()) < 0) {
@@ -215,6 +222,27 @@ final class Fetcher {
             local.replica().amend(next);
         }
         file.ifPresent(copy -> copy.noteUrl(url, local.replica().state()));
+    }
+
+    private static boolean isForeign(State own, State next) {
+        ClusterSettings settings = own.settings();
+        return settings.isFounded() && ClusterBinding.isForeign(settings.clusterId(), next);
+    }
+
+    /** A cluster that has lost all its voters is founded anew from its backup, under another id. On the loop. */
+    private void followSuccessor(URI url, State next) throws RequestFailure {
+        State own = local.replica().state();
+        if (!Continuations.descendsFrom(next, own.settings().clusterId())) {
+            throw foreign(url, "another cluster than the one that this client's values are from");
+        }
+        LOG.warn(
+                "[{}] takes the values of {} in place of its own at {}, since that cluster began from a backup of this client's;"
+                        + " repeat the writes that the backup lacked",
+                local.replica().node(),
+                url,
+                own.head());
+        local.replica().replace(next);
+        file.ifPresent(copy -> copy.keep(url, next, ExcerptFile.When.SOON));
     }
 
     private RequestFailure foreign(URI url, String what) {

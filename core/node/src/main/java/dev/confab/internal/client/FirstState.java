@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Chooses what a client's replica begins with: its copy on disk, unless that is from none of its URLs and none confirms the same cluster. A replica
- * never changes its cluster, so this is settled before there is one.
+ * takes no unrelated cluster's values, so this is settled before there is one.
  */
 final class FirstState {
 

@@ -222,7 +222,7 @@ final class Reporter {
         if (hasFinished(received)) {
             finished = received;
             awaited = received;
-        } else if (awaited.epochCounter() != received.epochCounter() || awaited.equals(finished)) {
+        } else if (!isSameEpoch(awaited, received) || awaited.equals(finished)) {
             awaited = received;
         } else if (hasFinished(awaited)) {
             finished = awaited;
@@ -233,11 +233,15 @@ final class Reporter {
     /** With seal keys, a state is shown only after another thread has decrypted it. */
     private boolean hasFinished(Token position) {
         Token shown = Tokens.of(reads.position());
-        return shown.epochCounter() == position.epochCounter()
+        return isSameEpoch(shown, position)
                 && shown.revision() >= position.revision()
                 && !reads.isShowingBundle()
                 && reads.beans().isStarted()
                 && reads.hasTold(position.revision());
+    }
+
+    private static boolean isSameEpoch(Token one, Token other) {
+        return one.epochCounter() == other.epochCounter() && one.epochMark() == other.epochMark();
     }
 
     private void begin(Token received) {

@@ -175,10 +175,19 @@ public final class Replica implements ReplicaView {
             refused = newer.head().epoch();
             return false;
         }
-        recent.reset(newer.head());
-        clash = null;
-        publish(null, newer);
+        replace(newer);
         return true;
+    }
+
+    /**
+     * Takes that state without any check. Only for a client whose cluster has a successor: that counts its epochs from 1 again, so the
+     * new head may seem to be behind the old one.
+     */
+    public void replace(State other) {
+        requireNotTelling();
+        recent.reset(other.head());
+        clash = null;
+        publish(null, other);
     }
 
     /** For a client, whose rollouts come and go without a commit: takes that state if it has the present head. */

@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
  * The epochs that began automatically after an orderly end, each with the head that it continues. Unlike an epoch that an operator began,
- * such a one replaces only its own past: it may have begun from a copy of the backups while the cluster went on elsewhere. Pure.
+ * such a one replaces only its own past: it may have begun from a copy of the backups while the cluster went on elsewhere.
+ * Beside them are the clusters from whose backups this one was founded. Pure.
  */
 public final class Continuations {
 
@@ -31,6 +33,19 @@ public final class Continuations {
         return Stream.concat(oldest, Stream.of(added))
                 .sorted(Comparator.comparing(Change::key))
                 .toList();
+    }
+
+    /** Records the cluster of a backup in the state that a new cluster takes from it. */
+    static Change ancestry(State backup) {
+        return backup.change(
+                SystemNamespaces.CONTINUATIONS,
+                backup.settings().clusterId().toString(),
+                Long.toString(backup.revision()));
+    }
+
+    /** Whether the state's cluster was founded from a backup of that one, or of a descendant of it. */
+    public static boolean descendsFrom(State state, UUID cluster) {
+        return state.namespace(SystemNamespaces.CONTINUATIONS).value(cluster.toString()) != null;
     }
 
     /** Whether that commit begins an epoch which continues that very head. */

@@ -1,0 +1,125 @@
+package dev.confab.internal.client;
+
+import static dev.confab.internal.client.ClientTest.problem;
+import static dev.confab.testing.TestCluster.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.confab.Confab;
+import dev.confab.ConfabOptions;
+import dev.confab.settings.Setting;
+import dev.confab.watch.Watch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A client whose cluster loses all disks, and is founded anew from its automatic backup. */
+@Tag("cluster")
+@Tag("slow")
+final class SuccessorClusterTest {
+
+    @TempDir
+    Path home;
+
+    private SingleVoter cluster;
+
+    @BeforeEach
+    void backUpAndStop() throws IOException {
+        cluster = new SingleVoter(home);
+        Files.createDirectory(home.resolve("backups"));
+        try (Confab voter = cluster.start(withBackups("first"))) {
+            voter.map("prod").put("a", "1").join();
+        }
+    }
+
+    @AfterEach
+    void close() {
+        cluster.close();
+    }
+
+    /** The successor's first head is in epoch 1, at one revision after the backup: so behind, equal to or ahead of the client's. */
+    @ParameterizedTest
+    @CsvSource({"false, 0", "false, 1", "false, 9", "true, 9"})
+    void shouldFollowTheSuccessorAndTellItsListeners(boolean isInLaterEpoch, int lostWrites) throws IOException {
+        Confab old = isInLaterEpoch ? restoreByHand() : cluster.start(cluster.voter("first"));
+        for (int i = 0; i < lostWrites; i++) {
+            old.map("prod").put("a", "lost" + i).join();
+        }
+        Confab client = cluster.start(cluster.client());
+        Setting<String> setting = client.layered("prod", "orders").setting("a", String.class, "");
+        Map<String, String> heard = new ConcurrentHashMap<>(client.map("prod").toMap());
+        client.map("prod")
+                .listen(
+                        Watch.namespace(),
+                        event -> event.changes()
+                                .forEach(change -> heard.put(
+                                        change.key(), change.newValue().orElseThrow())));
+        old.close();
+
+        Confab successor = cluster.start(withBackups("second"));
+
+        await().until(() -> client.token().cluster() == successor.token().cluster());
+        await().until(() -> setting.get().equals("1") && heard.equals(Map.of("a", "1")));
+        successor.map("prod").put("a", "2").join();
+        client.awaitAtLeast(successor.token(), PATIENCE).join();
+        assertThat(setting.get()).isEqualTo("2");
+        await().until(() -> heard.equals(Map.of("a", "2")) && problem(client).isEmpty());
+    }
+
+    @Test
+    void shouldReplaceItsCopyAtAStartAfterSeveralFoundings() {
+        Confab first = cluster.start(withBackups("first"));
+        cluster.start(withDisk()).close();
+        first.close();
+        cluster.start(withBackups("second")).close();
+        Confab third = cluster.start(withBackups("third"));
+        third.map("prod").put("a", "3").join();
+
+        try (Confab client = cluster.start(withDisk())) {
+            assertThat(client.map("prod").get("a")).contains("3");
+        }
+        third.close();
+        assertThat(cluster.start(withDisk()).map("prod").get("a")).contains("3");
+    }
+
+    @Test
+    void shouldNotReturnToTheOldCluster() {
+        Confab successor = cluster.start(withBackups("second"));
+        successor.map("prod").put("a", "2").join();
+        Confab client = cluster.start(cluster.client());
+        successor.close();
+
+        cluster.start(cluster.voter("first"));
+
+        await().until(() -> problem(client).contains("another cluster"));
+        assertThat(client.map("prod").get("a")).contains("2");
+    }
+
+    private Confab restoreByHand() throws IOException {
+        try (Stream<Path> files = Files.list(home.resolve("backups"))) {
+            Path newest = files.filter(file -> file.toString().endsWith(".backup"))
+                    .max(Path::compareTo)
+                    .orElseThrow();
+            Confab.restore(cluster.voter("by-hand").build(), newest);
+        }
+        return cluster.start(cluster.voter("by-hand"));
+    }
+
+    private ConfabOptions.Builder withBackups(String directory) {
+        return cluster.voter(directory).backups(home.resolve("backups"));
+    }
+
+    private ConfabOptions.Builder withDisk() {
+        return cluster.client().dataDirectory(home.resolve("orders")).liveStartWithin(PATIENCE);
+    }
+}
