@@ -78,6 +78,8 @@ public final class Watch {
      * and removed keys are recognised by their absence. A node remembers commits in memory only, so this is what follows a
      * restart of the process unless no commit was made in between. Where the revision lies ahead of this node, nothing is
      * heard until it has caught up; where it catches up by a snapshot from beyond, the whole present is told likewise.
+     *
+     * <p>A position holds only in its own cluster. One that was founded from a backup is another, with another {@code token().cluster()}.
      */
     public Watch after(long epoch, long revision) {
         requireAtLeastZero(epoch, "an epoch");

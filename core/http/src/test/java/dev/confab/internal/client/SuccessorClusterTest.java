@@ -5,6 +5,7 @@ import static dev.confab.testing.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.ClientOptions;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.settings.Setting;
@@ -12,6 +13,7 @@ import dev.confab.watch.Watch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -51,11 +53,11 @@ final class SuccessorClusterTest {
     @ParameterizedTest
     @CsvSource({"false, 0", "false, 1", "false, 9", "true, 9"})
     void shouldFollowTheSuccessorAndTellItsListeners(boolean isInLaterEpoch, int lostWrites) throws IOException {
-        Confab old = isInLaterEpoch ? restoreByHand() : cluster.start(cluster.voter("first"));
+        Confab old = isInLaterEpoch ? restoreByHand(newestBackup()) : cluster.start(cluster.voter("first"));
         for (int i = 0; i < lostWrites; i++) {
             old.map("prod").put("a", "lost" + i).join();
         }
-        Confab client = cluster.start(cluster.client());
+        Confab client = cluster.start(impatientClient());
         Setting<String> setting = client.layered("prod", "orders").setting("a", String.class, "");
         Map<String, String> heard = new ConcurrentHashMap<>(client.map("prod").toMap());
         client.map("prod")
@@ -93,26 +95,64 @@ final class SuccessorClusterTest {
     }
 
     @Test
-    void shouldNotReturnToTheOldCluster() {
+    void shouldFollowARestoreOfTheOldCluster() throws IOException {
+        Path backup = Files.copy(newestBackup(), home.resolve("kept.backup"));
         Confab successor = cluster.start(withBackups("second"));
         successor.map("prod").put("a", "2").join();
-        Confab client = cluster.start(cluster.client());
+        Confab client = cluster.start(impatientClient());
         successor.close();
 
-        cluster.start(cluster.voter("first"));
+        restoreByHand(backup);
 
-        await().until(() -> problem(client).contains("another cluster"));
-        assertThat(client.map("prod").get("a")).contains("2");
+        await().until(() -> client.map("prod").get("a", "").equals("1"));
     }
 
-    private Confab restoreByHand() throws IOException {
+    @Test
+    void shouldNotSwitchWhileItsViewIsLive() {
+        Confab old = cluster.start(cluster.voter("first"));
+        old.map("prod").put("a", "2").join();
+        Confab client = cluster.start(cluster.client().liveWithin(Duration.ofHours(1)));
+        old.close();
+
+        cluster.start(withBackups("second"));
+
+        await().during(Duration.ofSeconds(5))
+                .until(() -> client.map("prod").get("a", "").equals("2"));
+    }
+
+    @Test
+    void shouldStayWithItsClusterIfOneUrlStillServesIt() throws IOException {
+        cluster.start(cluster.voter("first")).map("prod").put("a", "2").join();
+        try (SingleVoter other = new SingleVoter(home)) {
+            other.start(other.voter("second").backups(home.resolve("backups")));
+            cluster.start(withDisk()).close();
+            ClientOptions both = ClientOptions.of(
+                            "http://" + cluster.address + ",http://" + other.address, "prod/orders")
+                    .tokenFile(cluster.sentToken);
+
+            for (int start = 0; start < 10; start++) { // each takes the URLs in a random order
+                try (Confab client = cluster.start(withDisk().client(both))) {
+                    assertThat(client.map("prod").get("a")).contains("2");
+                }
+            }
+        }
+    }
+
+    private Path newestBackup() throws IOException {
         try (Stream<Path> files = Files.list(home.resolve("backups"))) {
-            Path newest = files.filter(file -> file.toString().endsWith(".backup"))
+            return files.filter(file -> file.toString().endsWith(".backup"))
                     .max(Path::compareTo)
                     .orElseThrow();
-            Confab.restore(cluster.voter("by-hand").build(), newest);
         }
+    }
+
+    private Confab restoreByHand(Path backup) {
+        Confab.restore(cluster.voter("by-hand").build(), backup);
         return cluster.start(cluster.voter("by-hand"));
+    }
+
+    private ConfabOptions.Builder impatientClient() {
+        return cluster.client().liveWithin(Duration.ofSeconds(2));
     }
 
     private ConfabOptions.Builder withBackups(String directory) {

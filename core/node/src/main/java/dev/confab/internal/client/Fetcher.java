@@ -4,11 +4,9 @@ import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.Head;
 import dev.confab.internal.client.ExcerptRequests.Answer;
 import dev.confab.internal.gossip.AgeClock;
-import dev.confab.internal.local.ClusterBinding;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
-import dev.confab.internal.state.ClusterSettings;
 import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.RolloutExcerpt;
@@ -115,7 +113,7 @@ final class Fetcher {
         if (answer.isLive(liveWithin)) {
             return apply(answer, State.EMPTY, own, askedNanos);
         }
-        if (own.head().isBehind(answer.parts().head())) {
+        if (own.head().isBehind(answer.parts().head()) && !isForeign(own, answer.parts())) {
             onLoop(() -> take(answer.url(), answer.parts(), true));
         }
         throw new RequestFailure(
@@ -209,7 +207,7 @@ final class Fetcher {
     private void take(URI url, State next, boolean hasNews) throws RequestFailure {
         Head own = local.replica().state().head();
         if (isForeign(local.replica().state(), next)) {
-            followSuccessor(url, next);
+            switchCluster(url, next);
         } else if (local.replica().advance(next)) {
             file.ifPresent(copy -> copy.keep(url, next, hasNews ? ExcerptFile.When.SOON : ExcerptFile.When.AT_CLOSE));
         } else if (next.head().epoch().compareTo(own.epoch()) < 0) {
@@ -225,22 +223,30 @@ final class Fetcher {
     }
 
     private static boolean isForeign(State own, State next) {
-        ClusterSettings settings = own.settings();
-        return settings.isFounded() && ClusterBinding.isForeign(settings.clusterId(), next);
+        return own.settings().isAnotherClusterThan(next.settings());
     }
 
-    /** A cluster that has lost all its voters is founded anew from its backup, under another id. On the loop. */
-    private void followSuccessor(URI url, State next) throws RequestFailure {
+    /**
+     * A cluster that has lost all its voters is founded anew from its backup, under another id. The old one may be alive all the same,
+     * and then keeps its clients. On the loop.
+     */
+    private void switchCluster(URI url, State next) throws RequestFailure {
         State own = local.replica().state();
-        if (!Continuations.descendsFrom(next, own.settings().clusterId())) {
+        if (!Continuations.areRelated(own, next)) {
             throw foreign(url, "another cluster than the one that this client's values are from");
         }
+        if (liveFor().compareTo(Duration.ZERO) > 0 || !upstreams.areAllLostBut(url)) {
+            throw RequestFailure.unavailable(
+                    url + " leads to another cluster with the same past; this client switches to it"
+                            + " once its own has been silent on all URLs for live-within");
+        }
         LOG.warn(
-                "[{}] takes the values of {} in place of its own at {}, since that cluster began from a backup of this client's;"
-                        + " repeat the writes that the backup lacked",
+                "[{}] switches from {} to {} at {}: its cluster is silent, and that one shares a backup with it;"
+                        + " check for writes that came after the backup",
                 local.replica().node(),
-                url,
-                own.head());
+                own.head(),
+                next.head(),
+                url);
         local.replica().replace(next);
         file.ifPresent(copy -> copy.keep(url, next, ExcerptFile.When.SOON));
     }

@@ -3,6 +3,7 @@ package dev.confab.internal.client;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.proxy.ProxySettings;
 import dev.confab.internal.text.Log;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -64,6 +65,14 @@ final class Upstreams {
         return new RequestFailure(
                 failure.isRefusal() && !doAllRefuse ? RequestFailure.Kind.UNAVAILABLE : failure.kind(),
                 failures.values().stream().map(RequestFailure::text).distinct().collect(Collectors.joining("; ")));
+    }
+
+    /** Whether each other URL has failed since a fetch last succeeded. A stale or busy node may soon serve again, so it does not count. */
+    synchronized boolean areAllLostBut(URI url) {
+        return all.stream().filter(each -> !each.url().equals(url)).allMatch(each -> {
+            RequestFailure failure = failures.get(each);
+            return failure != null && (failure.isRefusal() || failure.kind() == RequestFailure.Kind.UNAVAILABLE);
+        });
     }
 
     /** Logs the refusals of other URLs, which would otherwise go unnoticed until the client needs one of them. */

@@ -120,9 +120,6 @@ final class Mailbox {
     void jump(NamespaceView before, NamespaceView after) {
         if (leapsOverKnown(before, after) || missesCandidates(after)) {
             beginAnew(after);
-        } else if (isBack(before, after)) {
-            skipped = null;
-            bridge(after);
         } else if (isSkipped(after) && (isAhead || !Start.After.of(after).equals(skipped))) {
             passBy(after);
         } else { // also at the revision of the start: the jump may stand for candidates
@@ -130,18 +127,19 @@ final class Mailbox {
         }
     }
 
-    private boolean leapsOverKnown(NamespaceView before, NamespaceView after) {
-        Start.After known = skipped;
-        return isAhead
-                && known != null
-                && known.covers(before)
-                && !known.isAt(before)
-                && (!known.covers(after) || isBack(before, after));
+    /** A client has switched to another cluster, in which the epochs and revisions of the old one mean nothing. */
+    void switchTo(NamespaceView after) {
+        if (isAhead && skipped != null) {
+            beginAnew(after);
+        } else {
+            skipped = null;
+            bridge(after);
+        }
     }
 
-    /** A client has moved to the successor of its cluster, in which the places of the old one mean nothing. */
-    private static boolean isBack(NamespaceView before, NamespaceView after) {
-        return !Start.After.of(after).covers(before);
+    private boolean leapsOverKnown(NamespaceView before, NamespaceView after) {
+        Start.After known = skipped;
+        return isAhead && known != null && known.covers(before) && !known.isAt(before) && !known.covers(after);
     }
 
     /** The state from which a difference would lead to the newest. */

@@ -304,7 +304,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     public void onJumped(State before, State after) {
         for (WatchSubscription each : all()) {
             if (each.subject() instanceof String name) {
-                each.post(mailbox -> mailbox.jump(NamespaceView.of(before, name), NamespaceView.of(after, name)));
+                each.post(jump(NamespaceView.of(before, name), NamespaceView.of(after, name), isSwitch(before, after)));
             }
         }
     }
@@ -313,7 +313,18 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     public void onJumped(LayeredView view, LayeredView.Step step) {
         NamespaceView from = NamespaceView.of(view, step.before());
         NamespaceView to = NamespaceView.of(view, step.after());
-        post(view, () -> each -> each.jump(from, to));
+        post(
+                view,
+                () -> jump(
+                        from, to, isSwitch(step.before().state(), step.after().state())));
+    }
+
+    private static Consumer<Mailbox> jump(NamespaceView from, NamespaceView to, boolean isSwitch) {
+        return isSwitch ? mailbox -> mailbox.switchTo(to) : mailbox -> mailbox.jump(from, to);
+    }
+
+    private static boolean isSwitch(State before, State after) {
+        return before.settings().isAnotherClusterThan(after.settings());
     }
 
     private Collection<WatchSubscription> watching(Object subject) {

@@ -24,4 +24,9 @@ public record ClusterSettings(UUID clusterId, int version, Limits limits) {
     public boolean isFounded() {
         return !clusterId.equals(UNFOUNDED.clusterId);
     }
+
+    /** False if either is not founded. */
+    public boolean isAnotherClusterThan(ClusterSettings other) {
+        return isFounded() && other.isFounded() && !clusterId.equals(other.clusterId);
+    }
 }

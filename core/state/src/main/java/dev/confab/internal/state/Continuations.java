@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,29 +24,37 @@ public final class Continuations {
 
     /** The changes of the first commit of that epoch. */
     static List<Change> changes(State closed, Epoch next) {
-        Namespace known = closed.namespace(SystemNamespaces.CONTINUATIONS);
+        return add(closed, next.toString(), HeadText.of(closed.head()));
+    }
+
+    /** The changes that record a backup's cluster in the state that a new cluster takes from it. */
+    static List<Change> ancestry(State backup) {
+        return add(backup, backup.settings().clusterId().toString(), Long.toString(backup.revision()));
+    }
+
+    private static List<Change> add(State state, String key, String value) {
+        Namespace known = state.namespace(SystemNamespaces.CONTINUATIONS);
         Stream<Change> oldest = known.keys().stream()
                 .sorted(Comparator.comparingLong(
-                        key -> known.get(key).orElseThrow().revision()))
+                        each -> known.get(each).orElseThrow().revision()))
                 .limit(Math.max(0, known.size() + 1 - KEPT_MAX))
-                .map(key -> closed.change(SystemNamespaces.CONTINUATIONS, key, null));
-        Change added = closed.change(SystemNamespaces.CONTINUATIONS, next.toString(), HeadText.of(closed.head()));
-        return Stream.concat(oldest, Stream.of(added))
+                .map(each -> state.change(SystemNamespaces.CONTINUATIONS, each, null));
+        return Stream.concat(oldest, Stream.of(state.change(SystemNamespaces.CONTINUATIONS, key, value)))
                 .sorted(Comparator.comparing(Change::key))
                 .toList();
     }
 
-    /** Records the cluster of a backup in the state that a new cluster takes from it. */
-    static Change ancestry(State backup) {
-        return backup.change(
-                SystemNamespaces.CONTINUATIONS,
-                backup.settings().clusterId().toString(),
-                Long.toString(backup.revision()));
+    /** Whether two clusters have a common past, because one or both were founded from a backup. */
+    public static boolean areRelated(State one, State other) {
+        Set<String> ids = ids(one).collect(Collectors.toSet());
+        return ids(other).anyMatch(ids::contains);
     }
 
-    /** Whether the state's cluster was founded from a backup of that one, or of a descendant of it. */
-    public static boolean descendsFrom(State state, UUID cluster) {
-        return state.namespace(SystemNamespaces.CONTINUATIONS).value(cluster.toString()) != null;
+    /** The ids of the state's cluster, and of the clusters and epochs before it. No unrelated cluster has one of them. */
+    private static Stream<String> ids(State state) {
+        return Stream.concat(
+                Stream.of(state.settings().clusterId().toString()),
+                state.namespace(SystemNamespaces.CONTINUATIONS).keys().stream());
     }
 
     /** Whether that commit begins an epoch which continues that very head. */

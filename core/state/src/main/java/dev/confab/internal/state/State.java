@@ -208,11 +208,11 @@ public final class State {
 
     /**
      * Returns this state as a new cluster takes it over: under that id, and before its first epoch. Revision and chain stay, so the first
-     * commit of that cluster continues the history. It {@linkplain Continuations#descendsFrom names the old cluster}.
+     * commit of that cluster continues the history. It {@linkplain Continuations#areRelated names the old cluster}.
      */
     public State inheritedBy(UUID clusterId) {
         Namespace known = namespace(SystemNamespaces.CONTINUATIONS);
-        Namespace noted = known.apply(List.of(Continuations.ancestry(this)), revision());
+        Namespace noted = known.apply(Continuations.ancestry(this), revision());
         PersistentMap.Edit<Namespace> edited = namespaces.edit();
         edited.put(SystemNamespaces.CONTINUATIONS, noted);
         return new State(

@@ -24,7 +24,7 @@ public final class SystemNamespaces {
     /** The bounds to which a leader compacts if it sets none. By this name, 0.10.0 too shows a change of them as it does a compaction. */
     public static final String HISTORY_BOUNDS = COMPACTIONS + "/*";
 
-    /** By epoch, the head that it continues, and by an earlier cluster, its restored revision; see {@link Continuations}. */
+    /** The continued epochs, and the clusters whose backups were restored; see {@link Continuations}. */
     public static final String CONTINUATIONS = PREFIX + "continuations/*";
 
     /** By node, whether an operator has promoted or demoted it. */
