@@ -207,7 +207,8 @@ final class LayersRuleTest {
         Map<String, String> values = KEYS.stream()
                 .filter(key -> random.nextInt(4) == 0)
                 .collect(Collectors.toMap(key -> key, key -> value(layer, key)));
-        voter().map(layer).importValues(values, ImportMode.REPLACE).join();
+        // Forced, since the readers must agree on broken lists too.
+        voter().map(layer).force().importValues(values, ImportMode.REPLACE).join();
     }
 
     private static String value(String layer, String key) {

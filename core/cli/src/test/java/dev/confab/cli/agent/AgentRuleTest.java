@@ -66,7 +66,8 @@ final class AgentRuleTest {
 
     /** After a bad change, most often the next one replaces a whole layer. */
     private static void change(AgentBench bench, Random random, boolean wasGood) {
-        ConfigMap layer = bench.confab.map(pick(LAYERS, random));
+        // Forced, since the agent must cope with broken lists too.
+        ConfigMap layer = bench.confab.map(pick(LAYERS, random)).force();
         switch (wasGood ? random.nextInt(5) : random.nextInt(3) * 4) {
             case 0, 1 -> layer.put(pick(KEYS, random), pick(VALUES, random)).join();
             case 2 -> layer.remove(pick(KEYS, random)).join();
