@@ -180,8 +180,8 @@ public final class Replica implements ReplicaView {
     }
 
     /**
-     * Takes that state without any check. Only for a client that switches to a related cluster, whose heads cannot be compared with
-     * those of the old one.
+     * Takes that state without the checks of {@link #advance}. A client calls it to switch to a related cluster, whose heads cannot be
+     * compared with those of the old one.
      */
     public void replace(State other) {
         requireNotTelling();
