@@ -222,9 +222,16 @@ public final class OpenedReplica implements ReplicaView, ReplicaObserver {
         }
         observers.tell(before, commit, after);
         told = after.head();
-        while (!waits.isEmpty() && !after.head().isBehind(waits.getFirst().head())) {
+        while (!waits.isEmpty() && wasTold(waits.getFirst().head())) {
             waits.removeFirst().shown().complete(null);
         }
+    }
+
+    /** Epochs of two clusters have no order, but all that this replica had came before its present one. */
+    private boolean wasTold(Head head) {
+        return told.epoch().equals(head.epoch())
+                ? told.revision() >= head.revision()
+                : told.epoch().equals(replica.state().head().epoch());
     }
 
     /** A commit without sealed values is shared with the replica. */

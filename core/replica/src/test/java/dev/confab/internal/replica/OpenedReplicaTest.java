@@ -7,14 +7,18 @@ import static dev.confab.internal.replica.SteppedOpening.SHOP;
 import static dev.confab.internal.replica.SteppedOpening.sealed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.gossip.wire.Epoch;
+import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.codec.Canonical;
 import dev.confab.internal.state.seal.SealedText;
 import dev.confab.testing.LogCapture;
 import dev.confab.watch.Watch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -42,6 +46,23 @@ final class OpenedReplicaTest {
         assertThat(shown).isCompleted();
         assertThat(node.opened.state().head()).isEqualTo(node.replica.state().head());
         assertThat(node.replica.state().namespace(SHOP).value("password")).startsWith("{sealed:");
+    }
+
+    @Test
+    void shouldNotTakeTheOldClustersHigherRevisionForTheNewOnes() {
+        node.write(SHOP, "password", sealed("password", "kept"));
+        State backup = node.agreed.inheritedBy(new UUID(3, 4));
+        node.settle();
+        node.write(SHOP, "password", sealed("password", "lost"));
+        node.write(SHOP, "other", sealed("other", "lost"));
+        Commit first = Canonical.commit(
+                backup, new Epoch(1, 4), backup.time(), new Cause("ann", "node", ""), List.of(), backup.settings());
+        node.replica.replace(backup.apply(first));
+
+        CompletableFuture<String> shown = node.opened.whenShown().thenApply(done -> node.shown("password"));
+        node.settle();
+
+        assertThat(shown).isCompletedWithValue("kept");
     }
 
     @Test
