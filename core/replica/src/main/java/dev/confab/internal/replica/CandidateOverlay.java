@@ -98,6 +98,9 @@ public final class CandidateOverlay implements ReadableState, ReplicaObserver {
         if (shown.stable() == stable) {
             return shown;
         }
+        if (shown.settings().isAnotherClusterThan(stable.settings())) {
+            return stable; // the same id may be that of another rollout there
+        }
         return stable.withCandidates(
                 Rollouts.differ(shown, stable) ? stillOpen(shown.candidates(), stable) : shown.candidates(), shown);
     }
