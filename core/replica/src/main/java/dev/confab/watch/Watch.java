@@ -79,8 +79,8 @@ public final class Watch {
      * restart of the process unless no commit was made in between. Where the revision lies ahead of this node, nothing is
      * heard until it has caught up; where it catches up by a snapshot from beyond, the whole present is told likewise.
      *
-     * <p>A position is valid only in the cluster that gave it. If {@code token().cluster()} has changed, as after a founding from a
-     * backup, begin with the present values instead.
+     * <p>In a cluster that was founded from an automatic backup, the first call always carries the present values: the position may be
+     * one of the old cluster.
      */
     public Watch after(long epoch, long revision) {
         requireAtLeastZero(epoch, "an epoch");

@@ -48,7 +48,11 @@ final class SingleVoter implements AutoCloseable {
                 .node(name)
                 .seeds(seed)
                 .writeDeadline(PATIENCE)
-                .httpApi(HttpApi.on(apiAddress).token("orders", acceptedToken, Right.READ, "*"));
+                .httpApi(api(apiAddress));
+    }
+
+    HttpApi api(String apiAddress) {
+        return HttpApi.on(apiAddress).token("orders", acceptedToken, Right.READ, "*");
     }
 
     ConfabOptions.Builder voter(String directory) {

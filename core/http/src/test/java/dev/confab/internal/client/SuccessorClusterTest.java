@@ -8,7 +8,12 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.ClientOptions;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
 import dev.confab.settings.Setting;
+import dev.confab.settings.Subject;
+import dev.confab.testing.TestSealKey;
+import dev.confab.watch.Listener;
 import dev.confab.watch.Watch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +21,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,6 +83,91 @@ final class SuccessorClusterTest {
         client.awaitAtLeast(successor.token(), PATIENCE).join();
         assertThat(setting.get()).isEqualTo("2");
         await().until(() -> heard.equals(Map.of("a", "2")) && problem(client).isEmpty());
+    }
+
+    @Test
+    void shouldTellThePresentValuesToListenersThatResumeAtAPositionOfTheOldCluster() {
+        Confab old = cluster.start(cluster.voter("first"));
+        IntStream.range(0, 9).forEach(i -> old.map("prod").put("a", "lost" + i).join());
+        Watch resumed = Watch.namespace().after(1, old.token().revision());
+        old.close();
+        Confab successor = cluster.launch(withBackups("second"));
+        Map<String, String> heard = new ConcurrentHashMap<>();
+        Function<String, Listener> listener = name -> event -> event.changes()
+                .forEach(change -> heard.put(name, change.newValue().orElseThrow()));
+
+        successor.map("prod").listen(resumed, listener.apply("early"));
+        successor.awaitReady(PATIENCE).map("prod").listen(resumed, listener.apply("node"));
+        cluster.start(cluster.client()).layered("prod", "orders").listen(resumed, listener.apply("client"));
+
+        await().untilAsserted(() -> assertThat(heard).isEqualTo(Map.of("early", "1", "node", "1", "client", "1")));
+    }
+
+    @Test
+    void shouldOpenTheSuccessorsSealedValues() {
+        TestSealKey key = TestSealKey.generate();
+        try (Confab voter = cluster.start(withBackups("first"))) {
+            voter.sealing("prod/orders").to(key.publicKey()).join();
+            voter.map("prod/orders").put("password", "kept").join();
+        }
+        Confab old = cluster.start(cluster.voter("first"));
+        IntStream.range(0, 9)
+                .forEach(i -> old.map("prod/orders").put("password", "lost" + i).join());
+        Confab client = cluster.start(impatientClient().unseal("prod/orders", key.key()));
+        Setting<String> password = client.map("prod/orders").setting("password", String.class, "");
+        assertThat(password.get()).isEqualTo("lost8");
+        old.close();
+
+        Confab successor = cluster.start(withBackups("second"));
+
+        await().until(() -> password.get().equals("kept"));
+        long revision =
+                successor.map("prod/orders").put("password", "next").join().revision();
+        successor.awaitApplied(revision, 1, PATIENCE).join();
+        await().until(() -> password.get().equals("next"));
+    }
+
+    /** A rollout's id is its epoch and revision, so the successor can give it out again. */
+    @Test
+    void shouldDropTheCandidatesOfALostRolloutForThoseOfItsNamesake() throws IOException {
+        try (SingleVoter other = new SingleVoter(home)) {
+            Confab old = cluster.start(cluster.voter("first"));
+            Confab successor = other.start(other.voter("second").backups(home.resolve("backups")));
+            padToSameRevision(old, successor);
+            String lost = rollout(old, "lost");
+            Confab client = cluster.start(
+                    impatientClient().client(cluster.orders(cluster.address).rollouts()));
+            Setting<String> setting = client.map("prod").setting("a", String.class, "");
+            await().until(() -> valueForARequest(setting).equals("lost"));
+            assertThat(rollout(successor, "tried")).isEqualTo(lost);
+            successor.close();
+            old.close();
+
+            cluster.start(other.voter("second").httpApi(cluster.api(cluster.address)));
+
+            await().untilAsserted(() -> assertThat(valueForARequest(setting)).isEqualTo("tried"));
+        }
+    }
+
+    private static void padToSameRevision(Confab one, Confab other) {
+        while (one.token().revision() != other.token().revision()) {
+            Confab behind = one.token().revision() < other.token().revision() ? one : other;
+            behind.map("padding").put("at", "" + behind.token().revision()).join();
+        }
+    }
+
+    private static String rollout(Confab voter, String candidate) {
+        return voter.rollout()
+                .put("prod", "a", candidate)
+                .to(Audience.requests())
+                .steps(Step.percent(100))
+                .paused()
+                .start()
+                .join();
+    }
+
+    private static String valueForARequest(Setting<String> setting) {
+        return setting.get(Subject.of("ann"));
     }
 
     @Test

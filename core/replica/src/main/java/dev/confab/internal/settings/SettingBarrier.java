@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.gossip.wire.Epoch;
 import dev.confab.internal.settings.PendingRun.Status;
 import dev.confab.internal.state.State;
 import dev.confab.model.ClosedException;
@@ -126,6 +127,11 @@ public final class SettingBarrier {
             shown = run.isAwaited() ? Math.min(shown, run.from() - 1) : shown;
         }
         return shown;
+    }
+
+    /** The epoch of the revisions that {@link #shownBy} returns from now on. */
+    synchronized Epoch epoch() {
+        return stepped.head().epoch();
     }
 
     long readableRevision() {

@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.gossip.wire.Epoch;
 import dev.confab.internal.concurrent.CoalescingTask;
 import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.seal.WithheldException;
@@ -27,9 +28,10 @@ final class SettingSubscription<T> implements Subscription {
     private volatile boolean isClosed;
     private volatile boolean isSignalled; // since the value was last taken
     private volatile CompletableFuture<Void> nextRun = SettingBarrier.SHOWN; // a run is asked for when this completes
-    private @Nullable PendingCall<T> held; // guarded by this, as the next two; stays until the listener has returned
+    private @Nullable PendingCall<T> held; // guarded by this, as the next three; stays until the listener has returned
     private @Nullable CompletableFuture<Void> nextTold;
     private long toldRevision = -1; // up to which the listener knows the setting
+    private Epoch toldEpoch = Epoch.NONE; // that of this revision; a restore uses revisions again
 
     /**
      * A value on its way to the listener.
@@ -40,6 +42,7 @@ final class SettingSubscription<T> implements Subscription {
      */
     private record PendingCall<T>(
             SettingValue<T> value,
+            Epoch epoch,
             long revision,
             CompletableFuture<Void> shown,
             @Nullable CompletableFuture<Void> told) {}
@@ -82,8 +85,12 @@ final class SettingSubscription<T> implements Subscription {
     }
 
     /** Whether the listener was told of the value of that revision or a later one, and has returned. Candidates may follow at a revision. */
-    synchronized boolean wasTold(long revision) {
-        return (!isSignalled && held == null && !coalescingTask.isBusy()) || toldRevision > revision;
+    boolean wasTold(long revision) {
+        Epoch epoch = hub.barrier().epoch();
+        synchronized (this) {
+            return (!isSignalled && held == null && !coalescingTask.isBusy())
+                    || (toldEpoch.equals(epoch) && toldRevision > revision);
+        }
     }
 
     /** What the listener was told last; absent where it was told nothing yet. */
@@ -119,6 +126,7 @@ final class SettingSubscription<T> implements Subscription {
             if (earlier != null) {
                 coalescingTask.ask(); // the value may have changed while this call waited
             }
+            toldEpoch = call.epoch();
             toldRevision = call.revision();
             held = null;
         }
@@ -129,6 +137,7 @@ final class SettingSubscription<T> implements Subscription {
     private PendingCall<T> take() {
         isSignalled = false;
         CompletableFuture<Void> waiter = takeNextTold();
+        Epoch epoch = hub.barrier().epoch();
         long revision = hub.barrier().shownBy(updater.binding());
         SettingValue<T> now = updater.current();
         CompletableFuture<Void> shown = now.value() == heard.value()
@@ -137,7 +146,7 @@ final class SettingSubscription<T> implements Subscription {
         if (!shown.isDone()) {
             askAfter(shown);
         }
-        PendingCall<T> call = new PendingCall<>(now, revision, shown, waiter);
+        PendingCall<T> call = new PendingCall<>(now, epoch, revision, shown, waiter);
         synchronized (this) {
             held = call;
         }

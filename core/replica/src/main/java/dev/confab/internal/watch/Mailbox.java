@@ -37,6 +37,7 @@ final class Mailbox {
     private @Nullable NamespaceView newest;
     private Start.@Nullable After skipped;
     private boolean isAhead; // whether the listener resumed at a revision that this node had not reached
+    private boolean isRewound;
 
     Mailbox(WatchRequest request, NamespaceView present) {
         this.namespace = present.namespace();
@@ -118,6 +119,7 @@ final class Mailbox {
     }
 
     void jump(NamespaceView before, NamespaceView after) {
+        isRewound |= after.revision() < before.revision();
         if (leapsOverKnown(before, after) || missesCandidates(after)) {
             beginAnew(after);
         } else if (isSkipped(after) && (isAhead || !Start.After.of(after).equals(skipped))) {
@@ -129,6 +131,7 @@ final class Mailbox {
 
     /** A client has switched to another cluster, in which the epochs and revisions of the old one mean nothing. */
     void switchTo(NamespaceView after) {
+        isRewound = true;
         if (isAhead && skipped != null) {
             beginAnew(after);
         } else {
@@ -140,6 +143,11 @@ final class Mailbox {
     private boolean leapsOverKnown(NamespaceView before, NamespaceView after) {
         Start.After known = skipped;
         return isAhead && known != null && known.covers(before) && !known.isAt(before) && !known.covers(after);
+    }
+
+    /** Whether the revisions went back after the last event that was taken, as they do in a restore. */
+    boolean isRewound() {
+        return isRewound;
     }
 
     /** The state from which a difference would lead to the newest. */
@@ -162,6 +170,7 @@ final class Mailbox {
         }
         Waiting waiting = newest == null ? queue.peek() : new Waiting(null, newest);
         if (waiting == null) {
+            isRewound = false;
             return null;
         }
         DeliveredState from = heard;
@@ -169,6 +178,7 @@ final class Mailbox {
                 .or(() -> DifferenceEvents.between(selection, from, waiting.after()));
         heard = DeliveredState.of(waiting.after());
         newest = null;
+        isRewound = false;
         queue.poll(); // empty if there was a newest
         return next;
     }

@@ -43,6 +43,7 @@ final class WatchSubscription implements Subscription {
     private final WatchHub hub;
     private @Nullable Mailbox mailbox; // null once closed: a handle that is kept keeps no values alive
     private volatile @Nullable Told told;
+    private volatile long toldRevision = -1; // that of told, unless the revisions went back since
     private final List<Waiter> waiters = new ArrayList<>();
     private volatile @Nullable Supplier<Optional<WatchEvent>> taken; // stays until the listener has returned
     private @Nullable CompletableFuture<Void> shown; // what the taken event waits for; confined to the turns
@@ -76,8 +77,11 @@ final class WatchSubscription implements Subscription {
 
     /** Whether the listener was told of all up to that revision, candidates included, and has returned. */
     synchronized boolean wasTold(long revision) {
-        Told last = told;
-        return isIdle() || last != null && last.revision() > revision;
+        return isIdle() || (toldRevision > revision && !isRewound());
+    }
+
+    private boolean isRewound() {
+        return mailbox != null && mailbox.isRewound();
     }
 
     private boolean isIdle() {
@@ -195,12 +199,14 @@ final class WatchSubscription implements Subscription {
         if (taken != null) {
             return taken; // its listener has not heard of it, so no waiter is due
         }
+        if (isRewound()) {
+            toldRevision = -1;
+        }
         Supplier<Optional<WatchEvent>> next = mailbox == null ? null : mailbox.take();
         taken = next;
-        Told last = told;
         // Candidates may follow at the revision that was told last.
-        boolean isSame = last != null && mailbox != null && mailbox.heard().revision() == last.revision();
-        release(next == null ? Long.MAX_VALUE : last == null ? -1 : last.revision() - (isSame ? 1 : 0));
+        boolean isSame = mailbox != null && mailbox.heard().revision() == toldRevision;
+        release(next == null ? Long.MAX_VALUE : toldRevision - (isSame ? 1 : 0));
         return next;
     }
 
@@ -221,6 +227,7 @@ final class WatchSubscription implements Subscription {
                     hub.isAnySealed(namespaces()) ? WithheldException.of(e) : e);
         }
         taken = NOTHING; // what follows may run out of memory
+        toldRevision = event.revision();
         long tookNanos = hub.nanoTime().getAsLong() - start;
         told = new Told(request.toString(), event.revision(), Duration.ofNanos(tookNanos));
         hub.listenerCalls().returned(tookNanos);

@@ -119,6 +119,21 @@ final class SettingBarrierTest {
     }
 
     @Test
+    void shouldNotTakeListenersForToldByTheHigherRevisionsBeforeARestore() {
+        hub.setting(LAYERS, "plain", ValueType.of(Long.class), 0L).onChange((before, now) -> heard.add(now));
+        watches.listen(SHOP, Watch.key("plain"), event -> heard.add(event.revision()));
+        IntStream.range(0, 9).forEach(write -> put("plain"));
+        runAll(listeners);
+
+        replica.replace(history.successor(2).state());
+
+        assertThat(hub.hasTold(3)).isFalse();
+        assertThat(watches.hasTold(3)).isFalse();
+        runAll(listeners);
+        assertThat(hub.hasTold(3) && watches.hasTold(3)).isTrue();
+    }
+
+    @Test
     void shouldHoldListenersUntilAllSettingsShowTheirRevision() {
         Setting<Long> size = made("size");
         hub.setting(LAYERS, "plain", ValueType.of(Long.class), 0L).onChange((before, now) -> heard.add(size.get()));

@@ -50,6 +50,12 @@ public final class Continuations {
         return ids(other).anyMatch(ids::contains);
     }
 
+    /** Whether the state's cluster was founded from a backup. It then uses the epoch counters and revisions of that cluster again. */
+    public static boolean hasAncestor(State state) {
+        return state.namespace(SystemNamespaces.CONTINUATIONS).toMap().values().stream()
+                .anyMatch(value -> HeadText.parse(value).isEmpty());
+    }
+
     /** The ids of the state's cluster, and of the clusters and epochs before it. No unrelated cluster has one of them. */
     private static Stream<String> ids(State state) {
         return Stream.concat(

@@ -1,0 +1,97 @@
+package dev.confab.internal.watch;
+
+import static dev.confab.testing.CommitHistory.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.replica.Replica;
+import dev.confab.internal.replica.ReplicaLimits;
+import dev.confab.internal.state.State;
+import dev.confab.testing.CommitHistory;
+import dev.confab.watch.Watch;
+import dev.confab.watch.WatchEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Listeners in a cluster that was founded from a backup of revision 2, and so uses the old cluster's positions again. */
+final class SuccessorWatchTest {
+
+    private final CommitHistory old = CommitHistory.founded().grow(9);
+    private final CommitHistory successor = old.successor(2);
+    private final Replica replica = new Replica(PeerId.of("n"), State.EMPTY, ReplicaLimits.DEFAULT);
+    private final ManualExecutor executor = new ManualExecutor();
+    private final WatchHub hub = WatchHub.over(replica, replica, executor, () -> 0, 3);
+    private final List<String> heard = new ArrayList<>();
+
+    /** The node is at revision 5 of epoch 1. */
+    @ParameterizedTest
+    @CsvSource({"1, 4", "1, 5", "1, 10", "2, 4"})
+    void shouldTellThePresentValuesToAListenerThatResumes(long epoch, long revision) {
+        replica.jump(successor.state());
+        put("a");
+        put("b");
+
+        listen(Watch.namespace().after(epoch, revision));
+        put("c");
+
+        assertThat(heard).containsExactly("all of [a, b, key-1]", "[c]");
+    }
+
+    @Test
+    void shouldDoSoIfTheListenerCameBeforeTheFirstState() {
+        listen(Watch.namespace().after(1, 10));
+
+        replica.jump(successor.state());
+        put("a");
+
+        assertThat(heard).containsExactly("all of [key-1]", "[a]");
+    }
+
+    @Test
+    void shouldReplayTheCommitsAfterARevisionOfThePresentEpoch() {
+        replica.jump(successor.state());
+        put("a");
+        put("b");
+        put("c");
+
+        listen(Watch.namespace().after(4));
+
+        assertThat(heard).containsExactly("[b]", "[c]");
+    }
+
+    @Test
+    void shouldNotEndAWaitByARevisionOfTheOldCluster() {
+        replica.jump(old.state());
+        List<CompletableFuture<Void>> waits = new ArrayList<>();
+        List<Boolean> wasOver = new ArrayList<>();
+        hub.listen(
+                SHOP,
+                Watch.namespace().withPresent(),
+                event -> wasOver.add(waits.get(0).isDone() || hub.hasTold(3)));
+
+        replica.replace(successor.state());
+        hub.toldUpTo(3, (listener, told) -> waits.add(told));
+        executor.runAll();
+
+        assertThat(wasOver).containsExactly(false, false);
+        assertThat(waits.get(0)).isCompleted();
+    }
+
+    private void listen(Watch watch) {
+        hub.listen(SHOP, watch, event -> heard.add(text(event)));
+        executor.runAll();
+    }
+
+    private static String text(WatchEvent event) {
+        return (event.isComplete() ? "all of " : "") + event.keys();
+    }
+
+    private void put(String key) {
+        replica.offer(successor.put(key, "1"));
+        executor.runAll();
+    }
+}
