@@ -302,10 +302,9 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
 
     @Override
     public void onJumped(State before, State after) {
-        boolean isSwitch = isSwitch(before, after);
         for (WatchSubscription each : all()) {
             if (each.subject() instanceof String name) {
-                each.post(jump(NamespaceView.of(before, name), NamespaceView.of(after, name), isSwitch));
+                each.post(jump(NamespaceView.of(before, name), NamespaceView.of(after, name), isSwitch(before, after)));
             }
         }
     }
@@ -324,11 +323,8 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
         return isSwitch ? mailbox -> mailbox.switchTo(to) : mailbox -> mailbox.jump(from, to);
     }
 
-    /** An empty node may have listeners that resumed at a position of its cluster's ancestor. */
     private static boolean isSwitch(State before, State after) {
-        return before.settings().isFounded()
-                ? before.settings().isAnotherClusterThan(after.settings())
-                : Continuations.hasAncestor(after);
+        return before.settings().isAnotherClusterThan(after.settings());
     }
 
     private Collection<WatchSubscription> watching(Object subject) {
@@ -391,18 +387,9 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
         if (request.start() instanceof Start.Present) {
             mailbox.openWith(WatchEvent.Kind.PRESENT, view);
         } else if (request.start() instanceof Start.After after) {
-            if (mayBeOfAncestor(after)) {
-                mailbox.openWith(WatchEvent.Kind.DIFFERENCE, view);
-            } else {
-                resume(mailbox, after.inEpochOf(view), view, isReplayed);
-            }
+            resume(mailbox, after.inEpochOf(view), view, isReplayed);
         }
         return mailbox;
-    }
-
-    /** A position does not name its cluster, and one that was founded from a backup gives out the old one's positions again. */
-    private boolean mayBeOfAncestor(Start.After after) {
-        return after.epoch() != Start.After.PRESENT_EPOCH && Continuations.hasAncestor(readableState.state());
     }
 
     private void resume(Mailbox mailbox, Start.After after, NamespaceView view, boolean isReplayed) {

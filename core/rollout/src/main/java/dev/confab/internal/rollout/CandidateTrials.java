@@ -5,7 +5,6 @@ import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.internal.replica.CandidateOverlay;
-import dev.confab.internal.state.ClusterSettings;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.rollout.RolloutRecord;
@@ -47,7 +46,6 @@ final class CandidateTrials implements CandidateFaults {
     private final Map<String, Trial> trials = new ConcurrentHashMap<>();
     private Predicate<String> mayBegin = rollout -> true;
     private @Nullable List<RolloutRecord> seenRollouts;
-    private ClusterSettings seenCluster = State.EMPTY.settings();
     private CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> taken = CompletableFuture.completedFuture(null);
     private long takeDeadlineNanos;
@@ -95,9 +93,7 @@ final class CandidateTrials implements CandidateFaults {
     }
 
     private void follow(Executor disk, long nowNanos) {
-        State state = host.overlay().state();
-        endTrialsOfOtherClusters(state.settings());
-        List<RolloutRecord> wanted = own.in(state);
+        List<RolloutRecord> wanted = own.in(host.overlay().state());
         List<RolloutRecord> rollouts = wanted.isEmpty()
                 ? wanted
                 : wanted.stream()
@@ -120,15 +116,6 @@ final class CandidateTrials implements CandidateFaults {
             trials.forEach((id, trial) -> takeIfWaiting(id, trial, nowNanos));
             taken.complete(null);
         }
-    }
-
-    /** A client has lost their candidates when it switched, and the new cluster may have other rollouts with their ids. */
-    private void endTrialsOfOtherClusters(ClusterSettings present) {
-        if (seenCluster.isAnotherClusterThan(present)) {
-            seenRollouts = null;
-            List.copyOf(trials.keySet()).forEach(this::end);
-        }
-        seenCluster = present;
     }
 
     private boolean isPrepared() {
