@@ -11,6 +11,7 @@ import dev.confab.internal.usage.ClientSummary;
 import dev.confab.internal.usage.Clients;
 import dev.confab.internal.usage.KnownClient;
 import dev.confab.internal.usage.RejectedRevision;
+import dev.confab.model.Token;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -38,11 +39,21 @@ final class ClientOperations {
         }
         LayerList.require("the layers of a report", Call.namespace(layers.get(0)), layers)
                 .forEach(call::requireReadable);
+        requireOwnCluster(call.position(), report.received());
         call.node().surveys().clientReports().put(call.caller().principals().get(0), report);
         if (summary.participation().isPresent()) {
             call.node().rollouts().offers().onReport(call.state(), layers);
         }
         return new ReportTaken(report.counter());
+    }
+
+    /** A cluster that was founded from a backup may reuse the rollout ids that the old cluster's clients report on. */
+    private static void requireOwnCluster(Token node, Token client) {
+        if (node.revision() > 0 && client.revision() > 0 && node.cluster() != client.cluster()) {
+            throw new Problem(
+                    Problem.Type.OTHER_EPOCH,
+                    "the client's values are from another cluster, so its report was not taken; see that client's status");
+        }
     }
 
     /** Empty without clients. */

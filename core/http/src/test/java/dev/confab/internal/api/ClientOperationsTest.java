@@ -115,6 +115,16 @@ final class ClientOperationsTest extends SharedCluster {
     }
 
     @Test
+    void shouldRefuseTheReportOfAClientOfAnotherCluster() throws IOException {
+        ClientReport own = upToDate(report("stranger", OWN));
+        Token at = own.received();
+        Token foreign = new Token(at.cluster() + 1, at.epochCounter(), at.epochMark(), at.revision());
+
+        assertThat(post(admin, new ClientReport(own.id(), 1, own.name(), foreign, foreign, own.summary(), own.keys())))
+                .isEqualTo(412);
+    }
+
+    @Test
     void shouldRefuseWhatIsNoReport() throws IOException {
         assertThat(post(admin, new byte[] {1, 2, 3})).isEqualTo(400);
         assertThat(post(admin, report("none"))).isEqualTo(400);

@@ -99,7 +99,7 @@ public final class CandidateOverlay implements ReadableState, ReplicaObserver {
             return shown;
         }
         if (shown.settings().isAnotherClusterThan(stable.settings())) {
-            return stable; // the same id may be that of another rollout there
+            return stable; // the new cluster may reuse the rollout ids
         }
         return stable.withCandidates(
                 Rollouts.differ(shown, stable) ? stillOpen(shown.candidates(), stable) : shown.candidates(), shown);

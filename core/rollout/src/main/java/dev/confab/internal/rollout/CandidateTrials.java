@@ -118,6 +118,13 @@ final class CandidateTrials implements CandidateFaults {
         }
     }
 
+    /** Ends all trials, and forgets how earlier runs ended. */
+    void reset() {
+        seenRollouts = null;
+        List.copyOf(trials.keySet()).forEach(this::end);
+        file.clear();
+    }
+
     private boolean isPrepared() {
         return saved.isDone()
                 && trials.values().stream()

@@ -5,6 +5,7 @@ import dev.confab.internal.gossip.membership.NodeMetadata;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.state.ClusterSettings;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.access.Caller;
 import dev.confab.internal.state.rollout.Rollouts;
@@ -35,6 +36,7 @@ public final class ClientTrials implements Steppable {
     private final LongSupplier nanoTime;
     private final HealthChecks checks;
     private final CandidateTrials trials;
+    private ClusterSettings seenSettings;
     private Set<String> reported = Set.of();
     private CompletableFuture<Void> taken = CompletableFuture.completedFuture(null);
 
@@ -50,6 +52,7 @@ public final class ClientTrials implements Steppable {
         this.reads = reads;
         this.threads = threads;
         this.nanoTime = nanoTime;
+        this.seenSettings = reads.position().settings();
         this.checks = new HealthChecks(threads.listeners(), !reads.keyring().isEmpty());
         OwnRollouts own = new OwnRollouts(
                 ClientAlias.member(options.node(), 0, metadata),
@@ -81,6 +84,7 @@ public final class ClientTrials implements Steppable {
         if (isFrozen) {
             return;
         }
+        resetIfClusterChanged();
         trials.onTick(nanoTime.getAsLong());
         if (!taken.isDone() && hasTakenAll()) {
             taken.complete(null);
@@ -102,6 +106,18 @@ public final class ClientTrials implements Steppable {
         return taken;
     }
 
+    /** A cluster that was founded from a backup may reuse rollout ids. Sealed values let the switch be shown later than it is received. */
+    private void resetIfClusterChanged() {
+        ClusterSettings shown = reads.position().settings();
+        if (shown.isAnotherClusterThan(seenSettings)
+                || shown.isAnotherClusterThan(reads.received().settings())) {
+            trials.reset();
+            reported = Set.of();
+            lastFaults = Map.of();
+        }
+        seenSettings = shown;
+    }
+
     private boolean hasTakenAll() {
         return !Rollouts.differ(reads.stableState(), reads.received())
                 && !isAnyUnreported()
@@ -120,11 +136,13 @@ public final class ClientTrials implements Steppable {
 
     /** The ids of the rollouts that a report made from now on is about. */
     public Set<String> open() {
+        resetIfClusterChanged();
         return reads.stableState().namespace(SystemNamespaces.ROLLOUTS).keys();
     }
 
     public boolean isAnyUnreported() {
-        return !reported.containsAll(open());
+        Set<String> open = open(); // first, since it may reset what was reported
+        return !reported.containsAll(open);
     }
 
     /** A node has taken a report about those rollouts. */

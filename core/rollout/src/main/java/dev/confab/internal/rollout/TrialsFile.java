@@ -100,6 +100,11 @@ final class TrialsFile {
         }
     }
 
+    void clear() {
+        isDirty |= !lastRuns.isEmpty();
+        lastRuns.clear();
+    }
+
     /** Writes what has changed, on that executor. The future completes also if the disk fails: the leader still guards the rollout. */
     CompletableFuture<Void> save(Executor disk) {
         Path to = file;
