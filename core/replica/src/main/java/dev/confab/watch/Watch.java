@@ -79,8 +79,9 @@ public final class Watch {
      * restart of the process unless no commit was made in between. Where the revision lies ahead of this node, nothing is
      * heard until it has caught up; where it catches up by a snapshot from beyond, the whole present is told likewise.
      *
-     * <p>In a cluster that was founded from an automatic backup, the first call always carries the present values: the position may be
-     * one of the old cluster.
+     * <p>A position does not name its cluster. The first call therefore also carries the present values if the position is still ahead
+     * when the node has caught up, and always in a cluster that was founded from an automatic backup. A cluster that began empty
+     * cannot recognise an old position that it has reached itself: if {@code token().cluster()} has changed, use {@link #withPresent}.
      */
     public Watch after(long epoch, long revision) {
         requireAtLeastZero(epoch, "an epoch");
@@ -89,7 +90,7 @@ public final class Watch {
     }
 
     /**
-     * Like {@link #after(long, long)} in the epoch in which this node is when the watch is registered. An application that
+     * Like {@link #after(long, long)} in the cluster and epoch in which this node is when the watch is registered. An application that
      * remembers revisions beyond a restore of the cluster must remember the epoch too: the same number in another epoch is
      * another commit, and changes would be missed in silence.
      */

@@ -77,8 +77,8 @@ public final class WatchEvent {
 
     /**
      * Whether {@link #changes} are all matching keys that exist, without their old values: what is not among them does not
-     * exist. So for every {@link Kind#PRESENT}, and for the {@link Kind#DIFFERENCE} that takes the place of a history that is
-     * not remembered; then it may hold nothing.
+     * exist. So for every {@link Kind#PRESENT}, and for the {@link Kind#DIFFERENCE} with which {@link Watch#after(long, long)}
+     * begins if it cannot replay the commits; then it may hold nothing.
      */
     public boolean isComplete() {
         return isComplete;

@@ -18,12 +18,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * What an application reads on a node, and who is told of it: the state that is shown, layers over it, then settings, then watches.
  * Settings may lag, so the application is told of a revision only after their {@link SettingBarrier}. Thread-safe, but for what belongs to the node loop.
  */
 public final class ReadPath implements Steppable {
+
+    private static final Duration POSITION_CHECK_PAUSE = Duration.ofMillis(250);
 
     private final NodeThreads threads;
     private final Replica replica;
@@ -121,6 +124,11 @@ public final class ReadPath implements Steppable {
 
     public WatchHub watches() {
         return watches;
+    }
+
+    /** See {@link WatchHub#checkPositionsBy}. */
+    public void checkPositionsBy(Predicate<Duration> isViewYoungerThan) {
+        watches.checkPositionsBy(isViewYoungerThan, task -> threads.later(POSITION_CHECK_PAUSE, task));
     }
 
     public Executor retrying(Executor executor) {

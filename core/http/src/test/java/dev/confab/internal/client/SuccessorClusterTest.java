@@ -9,6 +9,7 @@ import dev.confab.ClientOptions;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.rollout.Audience;
+import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
 import dev.confab.settings.Setting;
 import dev.confab.settings.Subject;
@@ -19,7 +20,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A client whose cluster loses all disks, and is founded anew from its automatic backup. */
 @Tag("cluster")
@@ -104,6 +108,20 @@ final class SuccessorClusterTest {
     }
 
     @Test
+    void shouldTellThePresentValuesToListenersThatAreAheadOfAClusterThatBeganEmpty() {
+        Confab voter = cluster.start(cluster.voter("empty"));
+        voter.map("prod").put("a", "new").join();
+        Confab client = cluster.start(cluster.client());
+        Set<Object> told = ConcurrentHashMap.newKeySet();
+
+        for (Confab each : List.of(voter, client)) {
+            each.map("prod").listen(Watch.namespace().after(1, 500), event -> told.add(each));
+        }
+
+        await().untilAsserted(() -> assertThat(told).containsOnly(voter, client));
+    }
+
+    @Test
     void shouldOpenTheSuccessorsSealedValues() {
         TestSealKey key = TestSealKey.generate();
         try (Confab voter = cluster.start(withBackups("first"))) {
@@ -127,26 +145,58 @@ final class SuccessorClusterTest {
         await().until(() -> password.get().equals("next"));
     }
 
+    /** How a client fares with the candidate of a rollout that the backup lacks. */
+    enum Fate {
+        WELL,
+        UNWELL,
+        CRASHED
+    }
+
     /** A rollout's id is its epoch and revision, so the successor can give it out again. */
-    @Test
-    void shouldDropTheCandidatesOfALostRolloutForThoseOfItsNamesake() throws IOException {
+    @ParameterizedTest
+    @EnumSource
+    void shouldBeginAnewIfTheSuccessorReusesARolloutId(Fate fate) throws IOException {
         try (SingleVoter other = new SingleVoter(home)) {
             Confab old = cluster.start(cluster.voter("first"));
             Confab successor = other.start(other.voter("second").backups(home.resolve("backups")));
             padToSameRevision(old, successor);
-            String lost = rollout(old, "lost");
-            Confab client = cluster.start(
-                    impatientClient().client(cluster.orders(cluster.address).rollouts()));
-            Setting<String> setting = client.map("prod").setting("a", String.class, "");
-            await().until(() -> valueForARequest(setting).equals("lost"));
-            assertThat(rollout(successor, "tried")).isEqualTo(lost);
+            String id = startRollout(old, "lost");
+            assertThat(startRollout(successor, "tried")).isEqualTo(id);
             successor.close();
+            Confab first = cluster.start(withRollouts());
+            await().until(() -> valueForARequest(first).equals("lost"));
             old.close();
+            if (fate == Fate.UNWELL) {
+                first.check("errors", () -> !valueForARequest(first).equals("lost"));
+                await().until(() -> valueForARequest(first).equals("1"));
+            }
+            Confab client = fate == Fate.CRASHED ? restartAsAfterACrash(first) : first;
 
-            cluster.start(other.voter("second").httpApi(cluster.api(cluster.address)));
+            Confab voter = cluster.start(other.voter("second").httpApi(cluster.api(cluster.address)));
 
-            await().untilAsserted(() -> assertThat(valueForARequest(setting)).isEqualTo("tried"));
+            await().untilAsserted(() -> assertThat(valueForARequest(client)).isEqualTo("tried"));
+            await().during(Duration.ofSeconds(2))
+                    .until(() -> voter.rollout(id).status().phase() == RolloutPhase.PAUSED);
         }
+    }
+
+    private Confab restartAsAfterACrash(Confab client) throws IOException {
+        Path trials;
+        try (Stream<Path> files = Files.list(home.resolve("orders/client"))) {
+            trials = files.filter(file -> file.toString().endsWith(".trials"))
+                    .findAny()
+                    .orElseThrow();
+        }
+        String asACrashLeavesIt = Files.readString(trials);
+        client.close();
+        Files.writeString(trials, asACrashLeavesIt);
+        return cluster.launch(withRollouts());
+    }
+
+    private ConfabOptions.Builder withRollouts() {
+        return impatientClient()
+                .dataDirectory(home.resolve("orders"))
+                .client(cluster.orders(cluster.address).rollouts());
     }
 
     private static void padToSameRevision(Confab one, Confab other) {
@@ -156,7 +206,7 @@ final class SuccessorClusterTest {
         }
     }
 
-    private static String rollout(Confab voter, String candidate) {
+    private static String startRollout(Confab voter, String candidate) {
         return voter.rollout()
                 .put("prod", "a", candidate)
                 .to(Audience.requests())
@@ -166,8 +216,8 @@ final class SuccessorClusterTest {
                 .join();
     }
 
-    private static String valueForARequest(Setting<String> setting) {
-        return setting.get(Subject.of("ann"));
+    private static String valueForARequest(Confab client) {
+        return client.map("prod").setting("a", String.class, "").get(Subject.of("ann"));
     }
 
     @Test

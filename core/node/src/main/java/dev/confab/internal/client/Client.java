@@ -100,6 +100,7 @@ public final class Client extends Instance {
                 this::reportedProblem);
         this.health = new ClientHealth(
                 options, threads, local, readiness, poller, () -> diskFailure().isPresent());
+        reads.checkPositionsBy(health::isViewYoungerThan);
         this.contact = new ContactProblem(name(), urls, upstreams, poller, health, readiness);
         this.start = new ClientStart(name(), local, readiness, poller, trials, this::wallTimeSince);
         this.liveness = new Liveness(threads.supervisor(), () -> false, new SplittableRandom(), System::nanoTime);

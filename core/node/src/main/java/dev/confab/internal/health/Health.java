@@ -58,6 +58,11 @@ public abstract sealed class Health implements Steppable permits NodeHealth, Cli
         return viewFreshness.age();
     }
 
+    /** Whether the view is known to be no older than that. A bundle never is. */
+    public final boolean isViewYoungerThan(Duration bound) {
+        return viewFreshness.isYoungerThan(bound);
+    }
+
     /** Blocks until the view is no older than that, but no longer than {@code atMost}. */
     public final void awaitViewAge(Duration bound, Duration atMost) {
         viewFreshness.await(bound, atMost);

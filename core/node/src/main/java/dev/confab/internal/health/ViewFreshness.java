@@ -70,7 +70,7 @@ final class ViewFreshness {
         return isClosed || isYoungerThan(bound);
     }
 
-    private boolean isYoungerThan(Duration bound) {
+    boolean isYoungerThan(Duration bound) {
         return !isShowingBundle.getAsBoolean()
                 && age().filter(known -> known.compareTo(bound) <= 0).isPresent();
     }

@@ -153,6 +153,7 @@ public final class Node extends Instance {
                 network.contacts,
                 new LeaderReachability(context, cluster::isVoter, cluster::leader, writing.writer, System::nanoTime),
                 polls);
+        reads.checkPositionsBy(nodeHealth::isViewYoungerThan);
         this.liveness = new Liveness(threads.supervisor(), nodeHealth::mayHaveOnlyCopy, random, System::nanoTime);
         this.missingLayers = new MissingLayers(
                 this,

@@ -227,7 +227,7 @@ public final class OpenedReplica implements ReplicaView, ReplicaObserver {
         }
     }
 
-    /** Epochs of two clusters have no order, but all that this replica had came before its present one. */
+    /** Epochs of different clusters have no order, so a head of another epoch counts once observers are in the replica's present one. */
     private boolean wasTold(Head head) {
         return told.epoch().equals(head.epoch())
                 ? told.revision() >= head.revision()

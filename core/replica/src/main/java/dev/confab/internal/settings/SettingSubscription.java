@@ -31,11 +31,12 @@ final class SettingSubscription<T> implements Subscription {
     private @Nullable PendingCall<T> held; // guarded by this, as the next three; stays until the listener has returned
     private @Nullable CompletableFuture<Void> nextTold;
     private long toldRevision = -1; // up to which the listener knows the setting
-    private Epoch toldEpoch = Epoch.NONE; // that of this revision; a restore uses revisions again
+    private Epoch toldEpoch = Epoch.NONE; // the epoch of toldRevision; revisions repeat after a restore
 
     /**
      * A value on its way to the listener.
      *
+     * @param epoch that of the revision
      * @param revision the value is that of this revision, or of a later one
      * @param shown completes when the listener may get it
      * @param told completes when the listener has returned; null if nobody waits for that

@@ -69,6 +69,25 @@ final class Mailbox {
         isAhead = !known.isAt(present);
     }
 
+    /** Whether the listener resumed at a position that this node may not have reached. */
+    boolean isAhead() {
+        return isAhead && skipped != null;
+    }
+
+    /** The listener's position may be of another cluster, so reaching it proves nothing. All is skipped until {@link #onCaughtUp}. */
+    void distrust(NamespaceView present) {
+        if (isAhead && skipped != null && skipped.covers(present)) {
+            skipped = Start.After.UNREACHABLE;
+        }
+    }
+
+    /** The view has all that was committed before the listener resumed. A position beyond it is therefore of another cluster. */
+    void onCaughtUp(NamespaceView present) {
+        if (isAhead && skipped != null && skipped.covers(present) && !skipped.isAt(present)) {
+            beginAnew(present);
+        }
+    }
+
     Selection selection() {
         return selection;
     }
@@ -119,7 +138,7 @@ final class Mailbox {
     }
 
     void jump(NamespaceView before, NamespaceView after) {
-        isRewound |= after.revision() < before.revision();
+        isRewound |= after.epoch() != before.epoch();
         if (leapsOverKnown(before, after) || missesCandidates(after)) {
             beginAnew(after);
         } else if (isSkipped(after) && (isAhead || !Start.After.of(after).equals(skipped))) {
@@ -132,7 +151,7 @@ final class Mailbox {
     /** A client has switched to another cluster, in which the epochs and revisions of the old one mean nothing. */
     void switchTo(NamespaceView after) {
         isRewound = true;
-        if (isAhead && skipped != null) {
+        if (isAhead()) {
             beginAnew(after);
         } else {
             skipped = null;
@@ -145,7 +164,7 @@ final class Mailbox {
         return isAhead && known != null && known.covers(before) && !known.isAt(before) && !known.covers(after);
     }
 
-    /** Whether the revisions went back after the last event that was taken, as they do in a restore. */
+    /** Whether the revisions may have gone back in a restore. Stays set until the events from before it have been taken. */
     boolean isRewound() {
         return isRewound;
     }

@@ -15,12 +15,19 @@ public sealed interface Start {
         /** Stands for the epoch at registration. */
         public static final long PRESENT_EPOCH = -1;
 
+        /** Covers every view. */
+        static final After UNREACHABLE = new After(Long.MAX_VALUE, Long.MAX_VALUE);
+
         static After of(NamespaceView view) {
             return new After(view.epoch(), view.revision());
         }
 
+        boolean hasEpoch() {
+            return epoch != PRESENT_EPOCH;
+        }
+
         After inEpochOf(NamespaceView view) {
-            return epoch == PRESENT_EPOCH ? new After(view.epoch(), revision) : this;
+            return hasEpoch() ? this : new After(view.epoch(), revision);
         }
 
         boolean isAt(NamespaceView view) {

@@ -20,6 +20,7 @@ import dev.confab.watch.Subscription;
 import dev.confab.watch.Told;
 import dev.confab.watch.Watch;
 import dev.confab.watch.WatchEvent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -36,6 +37,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -62,6 +64,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     private int count;
     private boolean isClosed;
     private volatile CandidateFaults faults = CandidateFaults.IGNORED;
+    private volatile PositionCheck positionCheck = PositionCheck.NEVER;
 
     private WatchHub(
             ReadableState readableState,
@@ -155,7 +158,20 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
             count++;
         }
         subscription.dispatch();
+        if (request.start() instanceof Start.After after && after.hasEpoch()) {
+            positionCheck.begin(subscription, present);
+        }
         return subscription;
+    }
+
+    /**
+     * Has the positions of listeners that resume ahead of this node checked from now on.
+     *
+     * @param isViewYoungerThan whether the view has all that was committed longer ago than that
+     * @param later runs a task on the node loop after a pause
+     */
+    public void checkPositionsBy(Predicate<Duration> isViewYoungerThan, Executor later) {
+        positionCheck = new PositionCheck(isViewYoungerThan, later, nanoTime);
     }
 
     /** What those who listen to that key, of the namespace itself or of layers, were told last. */
@@ -304,7 +320,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     public void onJumped(State before, State after) {
         for (WatchSubscription each : all()) {
             if (each.subject() instanceof String name) {
-                each.post(jump(NamespaceView.of(before, name), NamespaceView.of(after, name), isSwitch(before, after)));
+                each.post(jump(before, after, NamespaceView.of(before, name), NamespaceView.of(after, name)));
             }
         }
     }
@@ -313,18 +329,19 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     public void onJumped(LayeredView view, LayeredView.Step step) {
         NamespaceView from = NamespaceView.of(view, step.before());
         NamespaceView to = NamespaceView.of(view, step.after());
-        post(
-                view,
-                () -> jump(
-                        from, to, isSwitch(step.before().state(), step.after().state())));
+        post(view, () -> jump(step.before().state(), step.after().state(), from, to));
     }
 
-    private static Consumer<Mailbox> jump(NamespaceView from, NamespaceView to, boolean isSwitch) {
-        return isSwitch ? mailbox -> mailbox.switchTo(to) : mailbox -> mailbox.jump(from, to);
-    }
-
-    private static boolean isSwitch(State before, State after) {
-        return before.settings().isAnotherClusterThan(after.settings());
+    private static Consumer<Mailbox> jump(State before, State after, NamespaceView from, NamespaceView to) {
+        if (before.settings().isAnotherClusterThan(after.settings())) {
+            return mailbox -> mailbox.switchTo(to);
+        }
+        return mailbox -> {
+            if (before.revision() == 0 && mailbox.isAhead() && Continuations.isFoundedFromBackup(after)) {
+                mailbox.distrust(to); // the node was empty when the listener resumed
+            }
+            mailbox.jump(from, to);
+        };
     }
 
     private Collection<WatchSubscription> watching(Object subject) {
@@ -387,9 +404,22 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
         if (request.start() instanceof Start.Present) {
             mailbox.openWith(WatchEvent.Kind.PRESENT, view);
         } else if (request.start() instanceof Start.After after) {
-            resume(mailbox, after.inEpochOf(view), view, isReplayed);
+            if (after.hasEpoch() && Continuations.isFoundedFromBackup(readableState.state())) {
+                resumeWithPresent(mailbox, after, view);
+            } else {
+                resume(mailbox, after.inEpochOf(view), view, isReplayed);
+            }
         }
         return mailbox;
+    }
+
+    /** A position does not name its cluster, and a cluster that was founded from a backup reuses the old cluster's positions. */
+    private static void resumeWithPresent(Mailbox mailbox, Start.After after, NamespaceView view) {
+        if (after.covers(view) && !after.isAt(view)) {
+            mailbox.skipTo(Start.After.UNREACHABLE, view); // or a lagging node would take the listener back
+        } else {
+            mailbox.openWith(WatchEvent.Kind.DIFFERENCE, view);
+        }
     }
 
     private void resume(Mailbox mailbox, Start.After after, NamespaceView view, boolean isReplayed) {

@@ -43,7 +43,7 @@ final class WatchSubscription implements Subscription {
     private final WatchHub hub;
     private @Nullable Mailbox mailbox; // null once closed: a handle that is kept keeps no values alive
     private volatile @Nullable Told told;
-    private volatile long toldRevision = -1; // that of told, unless the revisions went back since
+    private volatile long toldRevision = -1; // of the last event; -1 before the first, and after a restore
     private final List<Waiter> waiters = new ArrayList<>();
     private volatile @Nullable Supplier<Optional<WatchEvent>> taken; // stays until the listener has returned
     private @Nullable CompletableFuture<Void> shown; // what the taken event waits for; confined to the turns
@@ -86,6 +86,11 @@ final class WatchSubscription implements Subscription {
 
     private boolean isIdle() {
         return taken == null && (mailbox == null || mailbox.isEmpty());
+    }
+
+    /** Whether it is open, and waits for the node to reach the position at which it resumed. */
+    synchronized boolean isAhead() {
+        return mailbox != null && mailbox.isAhead();
     }
 
     /** What the listener was told last; absent where it was told nothing yet. */

@@ -49,7 +49,7 @@ final class OpenedReplicaTest {
     }
 
     @Test
-    void shouldNotTakeTheOldClustersHigherRevisionForTheNewOnes() {
+    void shouldWaitForTheNewClustersValuesIfTheOldOneHadAHigherRevision() {
         node.write(SHOP, "password", sealed("password", "kept"));
         State backup = node.agreed.inheritedBy(new UUID(3, 4));
         node.settle();

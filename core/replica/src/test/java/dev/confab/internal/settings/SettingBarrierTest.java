@@ -119,7 +119,7 @@ final class SettingBarrierTest {
     }
 
     @Test
-    void shouldNotTakeListenersForToldByTheHigherRevisionsBeforeARestore() {
+    void shouldWaitForListenersAfterARestoreToALowerRevision() {
         hub.setting(LAYERS, "plain", ValueType.of(Long.class), 0L).onChange((before, now) -> heard.add(now));
         watches.listen(SHOP, Watch.key("plain"), event -> heard.add(event.revision()));
         IntStream.range(0, 9).forEach(write -> put("plain"));
@@ -130,7 +130,8 @@ final class SettingBarrierTest {
         assertThat(hub.hasTold(3)).isFalse();
         assertThat(watches.hasTold(3)).isFalse();
         runAll(listeners);
-        assertThat(hub.hasTold(3) && watches.hasTold(3)).isTrue();
+        assertThat(hub.hasTold(3)).isTrue();
+        assertThat(watches.hasTold(3)).isTrue();
     }
 
     @Test

@@ -3,15 +3,20 @@ package dev.confab.internal.watch;
 import static dev.confab.testing.CommitHistory.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaLimits;
+import dev.confab.internal.state.Cause;
+import dev.confab.internal.state.Change;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.codec.Canonical;
 import dev.confab.testing.CommitHistory;
 import dev.confab.watch.Watch;
 import dev.confab.watch.WatchEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +31,12 @@ final class SuccessorWatchTest {
     private final ManualExecutor executor = new ManualExecutor();
     private final WatchHub hub = WatchHub.over(replica, replica, executor, () -> 0, 3);
     private final List<String> heard = new ArrayList<>();
+    private final ManualExecutor checks = new ManualExecutor();
+    private boolean isConfirmed;
+
+    SuccessorWatchTest() {
+        hub.checkPositionsBy(bound -> isConfirmed, checks);
+    }
 
     /** The node is at revision 5 of epoch 1. */
     @ParameterizedTest
@@ -36,19 +47,80 @@ final class SuccessorWatchTest {
         put("b");
 
         listen(Watch.namespace().after(epoch, revision));
+        confirmView();
         put("c");
 
         assertThat(heard).containsExactly("all of [a, b, key-1]", "[c]");
     }
 
     @Test
-    void shouldDoSoIfTheListenerCameBeforeTheFirstState() {
-        listen(Watch.namespace().after(1, 10));
+    void shouldTellThePresentValuesIfTheListenerResumedOnAnEmptyNode() {
+        listen(Watch.namespace().after(1, 4));
 
         replica.jump(successor.state());
         put("a");
+        put("b");
+        confirmView();
+        put("c");
 
-        assertThat(heard).containsExactly("all of [key-1]", "[a]");
+        assertThat(heard).containsExactly("all of [a, b, key-1]", "[c]");
+    }
+
+    @Test
+    void shouldTellNothingOlderThanThePositionWhileTheNodeLags() {
+        replica.jump(successor.state());
+
+        listen(Watch.namespace().after(1, 5));
+        put("a");
+        checks.runOneOf(new Random(1));
+        put("b");
+        confirmView();
+
+        assertThat(heard).containsExactly("all of [a, b, key-1]");
+    }
+
+    @Test
+    void shouldTellNothingToAListenerThatALaggingNodeOfItsOwnClusterHasReached() {
+        replica.jump(old.stateAt(9));
+        listen(Watch.namespace().after(1, 10));
+        replica.offer(old.commit(10));
+
+        confirmView();
+
+        assertThat(heard).isEmpty();
+    }
+
+    @Test
+    void shouldEndTheChecksForAClosedSubscription() {
+        replica.jump(successor.state());
+
+        hub.listen(SHOP, Watch.namespace().after(1, 10), event -> {}).close();
+        checks.runOneOf(new Random(1));
+
+        assertThat(checks.size()).isZero();
+    }
+
+    @Test
+    void shouldNotEndAWaitIfARestoreLeadsToTheSameRevision() {
+        replica.jump(old.stateAt(3));
+        List<CompletableFuture<Void>> waits = new ArrayList<>();
+        List<Boolean> wasOver = new ArrayList<>();
+        hub.listen(
+                SHOP,
+                Watch.namespace().withPresent(),
+                event -> wasOver.add(waits.get(0).isDone()));
+        State backup = old.stateAt(2);
+        Cause cause = new Cause("ann", "n", "");
+        State restored = backup.apply(
+                Canonical.commit(backup, new Epoch(2, 1), backup.time(), cause, List.of(), backup.settings()));
+
+        replica.jump(restored);
+        hub.toldUpTo(3, (listener, told) -> waits.add(told));
+        List<Change> next = List.of(restored.change(SHOP, "a", "1"));
+        replica.offer(Canonical.commit(restored, new Epoch(2, 1), backup.time(), cause, next, null));
+        executor.runAll();
+
+        assertThat(wasOver).containsExactly(false, false);
     }
 
     @Test
@@ -83,6 +155,12 @@ final class SuccessorWatchTest {
 
     private void listen(Watch watch) {
         hub.listen(SHOP, watch, event -> heard.add(text(event)));
+        executor.runAll();
+    }
+
+    private void confirmView() {
+        isConfirmed = true;
+        checks.runAll();
         executor.runAll();
     }
 

@@ -50,8 +50,9 @@ public final class Continuations {
         return ids(other).anyMatch(ids::contains);
     }
 
-    /** Whether the state's cluster was founded from a backup. It then uses the epoch counters and revisions of that cluster again. */
-    public static boolean hasAncestor(State state) {
+    /** Whether the state's cluster was founded from a backup. Such a cluster reuses the old one's epoch counters and revisions. */
+    public static boolean isFoundedFromBackup(State state) {
+        // The entry of an epoch holds a head, and that of an old cluster only a revision.
         return state.namespace(SystemNamespaces.CONTINUATIONS).toMap().values().stream()
                 .anyMatch(value -> HeadText.parse(value).isEmpty());
     }
