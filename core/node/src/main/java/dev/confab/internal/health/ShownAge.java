@@ -42,7 +42,7 @@ final class ShownAge implements Age {
 
     private @Nullable Confirmed follow(Confirmed newest) {
         Head view = shown.get();
-        if (!view.isBehind(newest.head())) {
+        if (hasReached(view, newest.head())) {
             if (!newest.equals(reached)) { // readers of bounded views share the field
                 reached = newest;
                 awaited = null;
@@ -50,12 +50,17 @@ final class ShownAge implements Age {
             return newest;
         }
         Confirmed earlier = awaited;
-        if (earlier == null) {
+        if (earlier == null || !earlier.head().epoch().equals(newest.head().epoch())) {
             awaited = newest;
-        } else if (!view.isBehind(earlier.head())) {
+        } else if (hasReached(view, earlier.head())) {
             reached = earlier;
             awaited = newest;
         }
         return reached;
+    }
+
+    /** A client may switch clusters, whose epochs have no order. */
+    private static boolean hasReached(Head view, Head head) {
+        return view.epoch().equals(head.epoch()) && view.revision() >= head.revision();
     }
 }

@@ -3,6 +3,7 @@ package dev.confab.internal.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.gossip.wire.Epoch;
+import dev.confab.gossip.wire.Head;
 import dev.confab.testing.CommitHistory;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,17 @@ final class ShownAgeTest {
         assertThat(at(100)).isEmpty();
         shown = 1;
         assertThat(age.nanos(new Epoch(2, 9), 200)).isEmpty();
+    }
+
+    @Test
+    void shouldBeUnknownWhileTheHigherRevisionOfAnotherClusterIsShown() {
+        Head successor = history.successor(2).state().head();
+        ShownAge switching = new ShownAge(
+                (epoch, now) -> OptionalLong.of(5),
+                () -> successor,
+                () -> history.state().head());
+
+        assertThat(switching.nanos(successor.epoch(), 100)).isEmpty();
     }
 
     private OptionalLong at(long nowNanos) {
