@@ -149,7 +149,8 @@ final class SuccessorClusterTest {
     enum Fate {
         WELL,
         UNWELL,
-        CRASHED
+        CRASHED,
+        CRASHED_AND_LOST_ITS_COPY
     }
 
     /** A rollout's id is its epoch and revision, so the successor can give it out again. */
@@ -170,7 +171,7 @@ final class SuccessorClusterTest {
                 first.check("errors", () -> !valueForARequest(first).equals("lost"));
                 await().until(() -> valueForARequest(first).equals("1"));
             }
-            Confab client = fate == Fate.CRASHED ? restartAsAfterACrash(first) : first;
+            Confab client = fate == Fate.WELL || fate == Fate.UNWELL ? first : restartAsAfterACrash(first, fate);
 
             Confab voter = cluster.start(other.voter("second").httpApi(cluster.api(cluster.address)));
 
@@ -180,17 +181,23 @@ final class SuccessorClusterTest {
         }
     }
 
-    private Confab restartAsAfterACrash(Confab client) throws IOException {
-        Path trials;
-        try (Stream<Path> files = Files.list(home.resolve("orders/client"))) {
-            trials = files.filter(file -> file.toString().endsWith(".trials"))
-                    .findAny()
-                    .orElseThrow();
-        }
+    private Confab restartAsAfterACrash(Confab client, Fate fate) throws IOException {
+        Path trials = clientFile(".trials");
         String asACrashLeavesIt = Files.readString(trials);
         client.close();
         Files.writeString(trials, asACrashLeavesIt);
+        if (fate == Fate.CRASHED_AND_LOST_ITS_COPY) {
+            Files.delete(clientFile(".excerpt"));
+        }
         return cluster.launch(withRollouts());
+    }
+
+    private Path clientFile(String ending) throws IOException {
+        try (Stream<Path> files = Files.list(home.resolve("orders/client"))) {
+            return files.filter(file -> file.toString().endsWith(ending))
+                    .findAny()
+                    .orElseThrow();
+        }
     }
 
     private ConfabOptions.Builder withRollouts() {

@@ -118,11 +118,10 @@ final class CandidateTrials implements CandidateFaults {
         }
     }
 
-    /** Ends all trials, and forgets how earlier runs ended. */
-    void reset() {
+    /** Ends all trials. Those that are still due begin again. */
+    void endAll() {
         seenRollouts = null;
         List.copyOf(trials.keySet()).forEach(this::end);
-        file.clear();
     }
 
     private boolean isPrepared() {

@@ -35,6 +35,7 @@ public final class ClientTrials implements Steppable {
     private final NodeThreads threads;
     private final LongSupplier nanoTime;
     private final HealthChecks checks;
+    private final TrialsFile file;
     private final CandidateTrials trials;
     private ClusterSettings seenSettings;
     private Set<String> reported = Set.of();
@@ -54,16 +55,13 @@ public final class ClientTrials implements Steppable {
         this.nanoTime = nanoTime;
         this.seenSettings = reads.position().settings();
         this.checks = new HealthChecks(threads.listeners(), !reads.keyring().isEmpty());
+        this.file = file.map(TrialsFile::ofClient).orElseGet(() -> new TrialsFile(null));
         OwnRollouts own = new OwnRollouts(
                 ClientAlias.member(options.node(), 0, metadata),
                 () -> "",
                 certificate -> Caller.ANONYMOUS,
                 reads.keyring());
-        this.trials = new CandidateTrials(
-                own,
-                CandidateTrials.Host.of(reads, threads),
-                file.map(TrialsFile::ofClient).orElseGet(() -> new TrialsFile(null)),
-                checks);
+        this.trials = new CandidateTrials(own, CandidateTrials.Host.of(reads, threads), this.file, checks);
         trials.beginOnlyIf(rollout -> reported.contains(rollout));
         reads.settings().reportTo(trials);
         reads.watches().reportTo(trials);
@@ -106,16 +104,23 @@ public final class ClientTrials implements Steppable {
         return taken;
     }
 
-    /** A cluster that was founded from a backup may reuse rollout ids. Sealed values let the switch be shown later than it is received. */
+    /** A cluster that was founded from a backup may reuse rollout ids. */
     private void resetIfClusterChanged() {
         ClusterSettings shown = reads.position().settings();
-        if (shown.isAnotherClusterThan(seenSettings)
-                || shown.isAnotherClusterThan(reads.received().settings())) {
-            trials.reset();
+        if (shown.isAnotherClusterThan(seenSettings) || isSwitching()) {
+            trials.endAll();
             reported = Set.of();
             lastFaults = Map.of();
         }
+        if (shown.isFounded()) {
+            file.keepOnlyOf(shown.clusterId());
+        }
         seenSettings = shown;
+    }
+
+    /** Sealed values let a switch be shown later than it is received. */
+    private boolean isSwitching() {
+        return reads.position().settings().isAnotherClusterThan(reads.received().settings());
     }
 
     private boolean hasTakenAll() {
@@ -137,7 +142,9 @@ public final class ClientTrials implements Steppable {
     /** The ids of the rollouts that a report made from now on is about. */
     public Set<String> open() {
         resetIfClusterChanged();
-        return reads.stableState().namespace(SystemNamespaces.ROLLOUTS).keys();
+        return isSwitching()
+                ? Set.of()
+                : reads.stableState().namespace(SystemNamespaces.ROLLOUTS).keys();
     }
 
     public boolean isAnyUnreported() {

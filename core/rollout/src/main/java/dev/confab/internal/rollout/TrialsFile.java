@@ -12,18 +12,21 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code trials}: for each rollout, how the {@link LastRun} of this node ended. A death is written down in advance, and
- * taken back if it does not come. A line with the format, then {@code <id> <last run>} for each. Confined to the node loop.
+ * taken back if it does not come. A line with the format, on a client one with its cluster, then {@code <id> <last run>} for each.
+ * Confined to the node loop.
  */
 final class TrialsFile {
 
     private static final Log log = Log.of(TrialsFile.class);
     private static final String HEADER = "confab trials ";
+    private static final String CLUSTER = "cluster ";
     private static final int FORMAT = 1;
 
     /** Entries of rollouts that the node does not know stay: its copy on disk may be older than they are. */
@@ -31,6 +34,7 @@ final class TrialsFile {
 
     private final Map<String, LastRun> lastRuns = new LinkedHashMap<>();
     private @Nullable Path file;
+    private @Nullable String cluster;
     private boolean isDirty;
     private CompletableFuture<Void> written = CompletableFuture.completedFuture(null);
 
@@ -78,6 +82,9 @@ final class TrialsFile {
     }
 
     private void readLine(String line) {
+        if (line.startsWith(CLUSTER)) {
+            cluster = line.substring(CLUSTER.length());
+        }
         for (LastRun each : LastRun.values()) {
             if (line.endsWith(" " + each.name())) {
                 lastRuns.put(line.substring(0, line.indexOf(' ')), each);
@@ -100,9 +107,14 @@ final class TrialsFile {
         }
     }
 
-    void clear() {
-        isDirty |= !lastRuns.isEmpty();
-        lastRuns.clear();
+    /** Drops the entries if they are of another cluster, which may have used the same rollout ids. */
+    void keepOnlyOf(UUID clusterId) {
+        String present = clusterId.toString();
+        if (cluster != null && !cluster.equals(present)) {
+            isDirty |= !lastRuns.isEmpty();
+            lastRuns.clear();
+        }
+        cluster = present;
     }
 
     /** Writes what has changed, on that executor. The future completes also if the disk fails: the leader still guards the rollout. */
@@ -112,6 +124,9 @@ final class TrialsFile {
             return CompletableFuture.completedFuture(null);
         }
         StringBuilder text = new StringBuilder(HEADER + FORMAT + "\n");
+        if (cluster != null) {
+            text.append(CLUSTER).append(cluster).append('\n');
+        }
         lastRuns.forEach((id, lastRun) ->
                 text.append(id).append(' ').append(lastRun.name()).append('\n'));
         written = CompletableFuture.runAsync(() -> write(to, text.toString()), disk);
