@@ -26,8 +26,6 @@ import java.util.function.Predicate;
  */
 public final class ReadPath implements Steppable {
 
-    private static final Duration POSITION_CHECK_PAUSE = Duration.ofMillis(250);
-
     private final NodeThreads threads;
     private final Replica replica;
     private final StableView stable;
@@ -128,7 +126,7 @@ public final class ReadPath implements Steppable {
 
     /** See {@link WatchHub#checkPositionsBy}. */
     public void checkPositionsBy(Predicate<Duration> isViewYoungerThan) {
-        watches.checkPositionsBy(isViewYoungerThan, task -> threads.later(POSITION_CHECK_PAUSE, task));
+        watches.checkPositionsBy(isViewYoungerThan, threads::later);
     }
 
     public Executor retrying(Executor executor) {

@@ -74,6 +74,11 @@ final class Mailbox {
         return isAhead && skipped != null;
     }
 
+    /** Whether the listener gets nothing until {@link #onCaughtUp}, although it may not know the present values. */
+    boolean isHeldBack() {
+        return Start.After.UNREACHABLE.equals(skipped);
+    }
+
     /** The listener's position may be of another cluster, so reaching it proves nothing. All is skipped until {@link #onCaughtUp}. */
     void distrust(NamespaceView present) {
         if (isAhead && skipped != null && skipped.covers(present)) {

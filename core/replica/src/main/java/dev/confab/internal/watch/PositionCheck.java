@@ -1,7 +1,7 @@
 package dev.confab.internal.watch;
 
 import java.time.Duration;
-import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -10,10 +10,14 @@ import java.util.function.Supplier;
  * Finds out why a listener resumed ahead of its node: the node lags, or the position is of another cluster. That is known once the
  * view has all that was committed before the listener resumed. Immutable; the checks run on the node loop.
  */
-record PositionCheck(Predicate<Duration> isViewYoungerThan, Executor later, LongSupplier nanoTime) {
+record PositionCheck(
+        Predicate<Duration> isViewYoungerThan, BiConsumer<Duration, Runnable> later, LongSupplier nanoTime) {
 
     /** For a store that has no cluster to ask. */
-    static final PositionCheck NEVER = new PositionCheck(bound -> false, task -> {}, () -> 0);
+    static final PositionCheck NEVER = new PositionCheck(bound -> false, (pause, task) -> {}, () -> 0);
+
+    private static final long PAUSE_NANOS_MIN = Duration.ofMillis(100).toNanos();
+    private static final long PAUSE_NANOS_MAX = Duration.ofSeconds(2).toNanos();
 
     /** Does nothing unless the subscription is ahead. */
     void begin(WatchSubscription subscription, Supplier<NamespaceView> present) {
@@ -22,7 +26,8 @@ record PositionCheck(Predicate<Duration> isViewYoungerThan, Executor later, Long
 
     private void checkLater(WatchSubscription subscription, Supplier<NamespaceView> present, long resumedNanos) {
         if (subscription.isAhead()) {
-            later.execute(() -> check(subscription, present, resumedNanos));
+            long pauseNanos = Math.min(PAUSE_NANOS_MAX, Math.max(PAUSE_NANOS_MIN, nanoTime.getAsLong() - resumedNanos));
+            later.accept(Duration.ofNanos(pauseNanos), () -> check(subscription, present, resumedNanos));
         }
     }
 

@@ -170,7 +170,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
      * @param isViewYoungerThan whether the view has all that was committed longer ago than that
      * @param later runs a task on the node loop after a pause
      */
-    public void checkPositionsBy(Predicate<Duration> isViewYoungerThan, Executor later) {
+    public void checkPositionsBy(Predicate<Duration> isViewYoungerThan, BiConsumer<Duration, Runnable> later) {
         positionCheck = new PositionCheck(isViewYoungerThan, later, nanoTime);
     }
 

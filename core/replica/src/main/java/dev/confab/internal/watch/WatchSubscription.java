@@ -85,7 +85,7 @@ final class WatchSubscription implements Subscription {
     }
 
     private boolean isIdle() {
-        return taken == null && (mailbox == null || mailbox.isEmpty());
+        return taken == null && (mailbox == null || (mailbox.isEmpty() && !mailbox.isHeldBack()));
     }
 
     /** Whether it is open, and waits for the node to reach the position at which it resumed. */

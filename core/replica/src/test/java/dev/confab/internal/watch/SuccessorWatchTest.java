@@ -35,7 +35,7 @@ final class SuccessorWatchTest {
     private boolean isConfirmed;
 
     SuccessorWatchTest() {
-        hub.checkPositionsBy(bound -> isConfirmed, checks);
+        hub.checkPositionsBy(bound -> isConfirmed, (pause, task) -> checks.execute(task));
     }
 
     /** The node is at revision 5 of epoch 1. */
@@ -88,6 +88,22 @@ final class SuccessorWatchTest {
         confirmView();
 
         assertThat(heard).isEmpty();
+    }
+
+    @Test
+    void shouldWaitForAListenerThatIsHeldBackUntilTheNodeHasCaughtUp() {
+        replica.jump(successor.state());
+        listen(Watch.namespace().after(1, 10));
+        put("a");
+        List<CompletableFuture<Void>> waits = new ArrayList<>();
+
+        hub.toldUpTo(4, (listener, told) -> waits.add(told));
+
+        assertThat(hub.hasTold(4)).isFalse();
+        assertThat(waits.get(0)).isNotDone();
+        confirmView();
+        assertThat(hub.hasTold(4)).isTrue();
+        assertThat(waits.get(0)).isCompleted();
     }
 
     @Test
