@@ -3,6 +3,7 @@ package dev.confab.released;
 import static dev.confab.testing.TestAuthority.VOTER;
 import static dev.confab.testing.TestCluster.PATIENCE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
@@ -12,6 +13,7 @@ import dev.confab.access.Right;
 import dev.confab.sealing.SealKey;
 import dev.confab.testing.TestAuthority;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,15 +130,18 @@ public final class ReleasedAccess {
         Files.writeString(config.resolve(SECRETS + ".yml"), "planned: '" + sealed + "'\n");
     }
 
-    /** Runs the command line in that jar as an administrator of the voter's cluster. */
-    static void run(Confab voter, String jar, String... arguments) throws IOException, InterruptedException {
+    /** Runs the command line in that jar as an administrator of the voter's cluster, and returns its standard output. */
+    static String run(Confab voter, String jar, String... arguments) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of("java", "-Duser.name=ci", "-jar", jar));
         words.addAll(List.of(arguments));
         ProcessBuilder command = new ProcessBuilder(words);
         command.environment().putAll(environment(voter, Files.createTempDirectory("home")));
-        if (command.inheritIO().start().waitFor() != 0) {
-            throw new IllegalStateException("confab " + arguments[0] + " failed");
+        Process process = command.redirectError(Redirect.INHERIT).start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        if (process.waitFor() != 0) {
+            throw new IllegalStateException("confab " + arguments[0] + " failed: " + output);
         }
+        return output;
     }
 
     /** Leaves out the history, which is compacted as the files grow old. */

@@ -16,7 +16,6 @@ import dev.confab.rollout.RolloutPhase;
 import dev.confab.schema.Rule;
 import dev.confab.settings.Subject;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,11 +35,11 @@ final class ReleasedClientTest {
     private final String address = FreePorts.address();
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.8.0", "0.9.0", "0.10.0"})
+    @ValueSource(strings = {"0.8.0", "0.9.0", "0.10.0", "1.0.0"})
     void shouldStartFromTheCopyOfAReleasedVersion(String release) throws IOException {
         // given
         unpack(release);
-        noteOwnUrl();
+        ReleasedFiles.noteUrl(home.resolve("data"), "http://" + address);
         ConfabOptions.Builder withoutServer = client();
 
         // when
@@ -59,7 +58,7 @@ final class ReleasedClientTest {
 
     /** Without the note, the client would not know that its URL has changed, and would keep the copy. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.9.0", "0.10.0"})
+    @ValueSource(strings = {"0.9.0", "0.10.0", "1.0.0"})
     void shouldReplaceTheCopyOfAReleasedVersionIfANewUrlLeadsToAnotherCluster(String release) throws IOException {
         // given
         unpack(release);
@@ -77,7 +76,7 @@ final class ReleasedClientTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.9.0", "0.10.0"})
+    @ValueSource(strings = {"0.9.0", "0.10.0", "1.0.0"})
     void shouldNotTakeTheCandidateWithWhichAReleasedVersionCrashed(String release) throws IOException {
         // given
         unpack(release);
@@ -97,15 +96,6 @@ final class ReleasedClientTest {
 
     private void unpack(String release) throws IOException {
         ReleasedFiles.unpack(new ReleasedFiles(release).open("client.zip"), home);
-    }
-
-    /** A copy counts only for the URL that it is from, and the port of this test is a new one. */
-    private void noteOwnUrl() throws IOException {
-        try (DirectoryStream<Path> notes = Files.newDirectoryStream(home.resolve("data/client"), "*.url")) {
-            for (Path note : notes) {
-                Files.writeString(note, "http://" + address + "\n");
-            }
-        }
     }
 
     private ConfabOptions.Builder voter(String directory) throws IOException {

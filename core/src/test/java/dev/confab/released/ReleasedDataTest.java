@@ -12,18 +12,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** What released versions wrote opens whole in this build. */
 final class ReleasedDataTest {
+
+    private static final List<String> RELEASES =
+            List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0");
 
     @TempDir
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"})
+    @FieldSource("RELEASES")
     void shouldGoOnFromTheDirectoryOfAReleasedVersion(String release) throws IOException {
         // given
         ReleasedFiles files = new ReleasedFiles(release);
@@ -54,7 +58,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"})
+    @FieldSource("RELEASES")
     void shouldRestoreTheBackupOfAReleasedVersion(String release) throws IOException {
         // given
         ReleasedFiles files = new ReleasedFiles(release);
@@ -71,7 +75,7 @@ final class ReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"})
+    @FieldSource("RELEASES")
     void shouldServeTheBundleOfAReleasedVersion(String release) throws IOException {
         // given
         ReleasedFiles files = new ReleasedFiles(release);
@@ -83,6 +87,10 @@ final class ReleasedDataTest {
                 .dataDirectory(Files.createDirectory(home.resolve("new")))
                 .bundle(files.copy("bundle", home))
                 .build();
+        // From 1.0.0 on, a bundle has the value beneath a temporary one.
+        String bundled = release.startsWith("0.")
+                ? files.expected()
+                : files.expected().replace("\npool.max = 16, ", "\npool.max = 4, ");
 
         // when
         try (Confab confab = Confab.start(alone).awaitReady(Duration.ofMillis(200))) {
@@ -91,7 +99,7 @@ final class ReleasedDataTest {
             assertThat(confab.isServingBundle()).isTrue();
             confab.layered(ReleasedData.ORDERS, ReleasedData.DEFAULTS)
                     .toMap()
-                    .forEach((key, value) -> assertThat(files.expected()).contains("\n" + key + " = " + value + ", "));
+                    .forEach((key, value) -> assertThat(bundled).contains("\n" + key + " = " + value + ", "));
             assertThat(confab.namespaces()).containsExactly(ReleasedData.DEFAULTS, ReleasedData.ORDERS);
             assertThat(confab.map(ReleasedData.ORDERS).size()).isEqualTo(5);
         }

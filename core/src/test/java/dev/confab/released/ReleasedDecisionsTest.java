@@ -28,7 +28,10 @@ final class ReleasedDecisionsTest {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"})
+    @ValueSource(
+            strings = {
+                "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"
+            })
     void shouldDecideLikeAReleasedVersion(String release) throws IOException {
         Path file = new ReleasedFiles(release).copy("decisions.gz", home);
         StateMachine machine = new StateMachine();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.ZipEntry;
@@ -43,6 +44,15 @@ public record ReleasedFiles(String release) {
     public Path unpackData(Path directory) throws IOException {
         unpack(open("data.zip"), directory);
         return directory.resolve("data");
+    }
+
+    /** Notes that URL as the source of the copies in a client's directory. A copy counts only for its URL, and each test has a new port. */
+    static void noteUrl(Path directory, String url) throws IOException {
+        try (DirectoryStream<Path> notes = Files.newDirectoryStream(directory.resolve("client"), "*.url")) {
+            for (Path note : notes) {
+                Files.writeString(note, url + "\n");
+            }
+        }
     }
 
     /** Unpacks a zip file into that directory, and closes the stream. */

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** This build reads the lists, the order of keys and the history with a hole that a release wrote. */
 @ParameterizedClass
-@ValueSource(strings = {"0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"})
+@ValueSource(strings = {"0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"})
 @Tag("slow")
 final class ReleasedListsTest {
 
@@ -77,7 +77,7 @@ final class ReleasedListsTest {
         }
     }
 
-    /** The releases exported the temporary list, and this one exports the list beneath it. */
+    /** Releases before 1.0.0 exported the temporary list, and this one exports the list beneath it. */
     private void assertValues(Confab confab) throws IOException {
         assertThat(confab.map(GATEWAY).list("temporary").items()).containsExactly("x");
         assertThat(ReleasedLists.values(confab))
