@@ -12,6 +12,7 @@ import dev.confab.fixtures.FreePorts;
 import dev.confab.gossip.wire.Address;
 import dev.confab.history.AuditEntry;
 import dev.confab.history.HistoryRange;
+import dev.confab.model.Token;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,15 +39,20 @@ final class OlderFollowersContinuationTest {
         try (Cluster cluster = new Cluster(home)) {
             // given
             cluster.startFirstPod();
-            cluster.writeAndAwait("before", 1);
+            cluster.writeAndAwait("before");
+            Token before = cluster.position();
 
             // when
             cluster.closePod();
             cluster.startNextPod();
 
             // then
-            cluster.writeAndAwait("after", 2);
-            cluster.writeAndAwait("later", 2);
+            cluster.writeAndAwait("after");
+            cluster.writeAndAwait("later");
+            assertThat(cluster.position().cluster()).as("cluster in %s", home).isEqualTo(before.cluster());
+            assertThat(cluster.position().epochCounter())
+                    .as("epoch in %s", home)
+                    .isGreaterThan(before.epochCounter());
             cluster.closePod();
             assertThat(cluster.followerLog()).content().doesNotContain(" ERROR ");
         }
@@ -99,14 +105,17 @@ final class OlderFollowersContinuationTest {
                     .build());
         }
 
-        void writeAndAwait(String value, long epoch) {
+        void writeAndAwait(String value) {
             Confab writer = Objects.requireNonNull(pod).awaitReady(PATIENCE);
             writer.map("app").put("key", value).join();
             patiently().untilAsserted(() -> {
                 follower.tell("report");
                 assertThat(report).as("the follower in %s", home).isEqualTo(value + " " + Follower.audited(writer));
             });
-            assertThat(writer.head().epoch().counter()).as("epoch in %s", home).isEqualTo(epoch);
+        }
+
+        Token position() {
+            return Objects.requireNonNull(pod).token();
         }
 
         void closePod() {

@@ -6,7 +6,6 @@ import dev.confab.ConfigMap;
 import dev.confab.Status;
 import dev.confab.faulttest.history.HistoryCodec;
 import dev.confab.gossip.transport.Tls;
-import dev.confab.model.ImportMode;
 import dev.confab.settings.Setting;
 import dev.confab.watch.Watch;
 import dev.confab.watch.WatchEvent;
@@ -60,7 +59,7 @@ final class UpgradeProgram {
                 .forEach(change -> heard.put(change.key(), change.newValue().orElse("removed")));
     }
 
-    /** Takes name, address with an advertised one after any comma, seeds apart by commas, and data directory; for TLS also the files of certificate, key and authority. */
+    /** Takes name, address, seeds apart by commas, and data directory; for TLS also the files of certificate, key and authority. */
     public static void main(String[] arguments) throws IOException {
         UpgradeProgram program = start("0", arguments);
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
@@ -81,17 +80,13 @@ final class UpgradeProgram {
 
     /** Answers that question when the node is ready. */
     private static UpgradeProgram start(String question, String[] arguments) {
-        String[] addresses = arguments[1].split(",", -1);
         ConfabOptions.Builder options = ConfabOptions.builder()
                 .cluster("upgrade")
                 .node(arguments[0])
-                .listen(addresses[0])
+                .listen(arguments[1])
                 .seeds(arguments[2].split(","))
                 .dataDirectory(Path.of(arguments[3]))
                 .writeDeadline(Duration.ofSeconds(30));
-        if (addresses.length > 1) {
-            options.advertise(addresses[1]);
-        }
         if (arguments.length > 4) {
             options.tls(Tls.pem(Path.of(arguments[4]), Path.of(arguments[5]), Path.of(arguments[6])));
         } else {
@@ -136,16 +131,6 @@ final class UpgradeProgram {
             case "held" -> held();
             case "head" -> confab.head().toString();
             case "status" -> status();
-            case "revision" -> Long.toString(confab.head().revision());
-            case "rules" -> Integer.toString(confab.status().rules());
-            case "upgrade-rules" -> done(confab.upgradeRules());
-            case "dry-run" ->
-                application
-                        .dryRunImport(Map.of("pace", "PT9S"), ImportMode.MERGE)
-                        .toString();
-            case "problem" -> confab.status().problem().orElse("");
-            case "sync" -> done(confab.sync());
-            case "values" -> new TreeMap<>(application.toMap()).toString();
             case "promote" -> done(confab.promote(argument));
             case "lead" -> done(confab.transferLeadership(argument));
             case "close" -> {
