@@ -66,7 +66,10 @@ public final class SettingBarrier {
     @SuppressWarnings("ReferenceEquality")
     public synchronized CompletableFuture<Void> whenShown(long revision) {
         State now = readable.get();
-        if (now != stepped && revision >= now.revision() && !isClosed) {
+        if (now != stepped && revision >= now.revision()) {
+            if (isClosed) { // commits are still applied for a moment
+                return CompletableFuture.failedFuture(closed());
+            }
             if (stepEnd == null) {
                 stepEnd = PendingRun.marker();
             }

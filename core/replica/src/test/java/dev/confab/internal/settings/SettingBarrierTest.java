@@ -322,6 +322,19 @@ final class SettingBarrierTest {
         assertThat(size.get()).isZero();
     }
 
+    @Test
+    void shouldCallNoListenerInTheMiddleOfAStepAfterItIsClosed() {
+        Setting<Long> first = hub.setting(LAYERS, "first", ValueType.of(Long.class), 0L);
+        first.onChange((before, now) -> heard.add(now));
+        put("first");
+        hub.close();
+        beforeViews = () -> runAll(listeners);
+
+        put("first", "second");
+
+        assertThat(heard).isEmpty();
+    }
+
     @SeededTest(300)
     void shouldTellOfNoRevisionBeforeAllSettingsShowIt(long seed) {
         Random random = new Random(seed);
