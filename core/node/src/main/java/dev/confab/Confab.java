@@ -229,7 +229,7 @@ public final class Confab implements AutoCloseable {
      *     begun
      */
     public static Restored restore(ConfabOptions options, Path backup) {
-        return Restorer.restore(options.ofMember(), backup, NewerBackups.REFUSE);
+        return new Restorer(options.ofMember(), NewerBackups.REFUSE, 0).restore(backup);
     }
 
     /**
@@ -242,7 +242,17 @@ public final class Confab implements AutoCloseable {
 
     /** As {@link #restore(ConfabOptions, String)}, with a choice for automatic backups that are newer: those of the options, or else beside it. */
     public static Restored restore(ConfabOptions options, String backup, NewerBackups newer) {
-        return Restorer.restore(options.ofMember(), backup, newer);
+        return restore(options, backup, newer, 0);
+    }
+
+    /**
+     * As {@link #restore(ConfabOptions, String, NewerBackups)}, in an epoch whose counter is above that one. Counters come from the clock, so
+     * this is needed only if a wrong clock has numbered an epoch that nodes still have.
+     *
+     * @throws IllegalArgumentException if no epoch can be above it
+     */
+    public static Restored restore(ConfabOptions options, String backup, NewerBackups newer, long aboveEpoch) {
+        return new Restorer(options.ofMember(), newer, aboveEpoch).restore(backup);
     }
 
     /** Starts a cluster of one that listens on loopback and keeps nothing on disk. */

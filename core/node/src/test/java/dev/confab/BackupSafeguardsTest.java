@@ -157,7 +157,7 @@ final class BackupSafeguardsTest {
         backUp(single());
         start(single().backups(shared)).close();
 
-        assertThat(Confab.restore(target(), file).epoch()).isEqualTo(2);
+        assertThat(Confab.restore(target(), file).epoch()).isGreaterThan(1);
     }
 
     private ConfabOptions target() {

@@ -119,7 +119,7 @@ final class RecoverNewestTest {
         Restored named = Confab.restore(fresh.build(), moved.toString(), NewerBackups.DISCARD);
 
         // then
-        assertThat(List.of(beside.epoch(), named.epoch())).containsOnly(recovered.epoch() + 1);
+        assertThat(List.of(beside.epoch(), named.epoch())).allMatch(epoch -> epoch > recovered.epoch());
         assertThat(named.describe()).contains("permissions are OFF", "as of " + named.asOf());
         Confab restored = start(fresh);
         restored.map("app").put("next", "2").join();

@@ -50,7 +50,7 @@ final class RecoverTest {
         assertThatThrownBy(() -> Confab.recover(cluster.options(0), SHORT))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("was not forced, so nothing was changed")
-                .hasMessageContaining("epoch 2 begins with revision " + before.revision())
+                .hasMessageContaining(" begins with revision " + before.revision())
                 .hasMessageContaining("Nodes that answered: guest at revision ")
                 .hasMessageContaining("Silent voters: node-1, node-2.");
         Recovered recovered = Confab.recover(cluster.options(0), SHORT.force());
@@ -61,7 +61,7 @@ final class RecoverTest {
         Confab alone = cluster.start(0).awaitReady(TestCluster.PATIENCE);
         alone.map("app").within(TestCluster.PATIENCE).put("b", "2").join();
         assertThat(alone.map("app").get("a")).contains("1");
-        assertThat(alone.head().epoch().counter()).isEqualTo(2);
+        assertThat(alone.head().epoch().counter()).isEqualTo(recovered.epoch());
         await().atMost(TestCluster.PATIENCE)
                 .until(() -> guest.map("app").get("b", "").equals("2"));
         assertThat(guest.head().epoch()).isEqualTo(alone.head().epoch());
@@ -146,9 +146,9 @@ final class RecoverTest {
     @Execution(CONCURRENT)
     void shouldFenceTheOldVotersWhenTheyReturn() {
         cluster.close();
-        Confab.recover(cluster.options(0), SHORT.force());
+        long epoch = Confab.recover(cluster.options(0), SHORT.force()).epoch();
         Confab first = cluster.start(0);
-        await().atMost(TestCluster.PATIENCE).until(() -> first.head().epoch().counter() == 2);
+        await().atMost(TestCluster.PATIENCE).until(() -> first.head().epoch().counter() == epoch);
         cluster.stop(0);
         cluster.start(1);
         cluster.start(2);
@@ -166,7 +166,7 @@ final class RecoverTest {
             assertThat(voter.map("app").get("old")).isEmpty();
             await().untilAsserted(() -> assertThat(voter.status().problem())
                     .hasValueSatisfying(problem -> assertThat(problem)
-                            .contains("recovered into epoch 2", "follows without a vote", "is kept in")));
+                            .contains("recovered into epoch " + epoch, "follows without a vote", "is kept in")));
             assertThat(cluster.directory(old).resolve("ledger")).isNotEmptyDirectory();
         }
         cluster.node(1).map("app").within(TestCluster.PATIENCE).put("b", "2").join();
@@ -177,7 +177,8 @@ final class RecoverTest {
         await().atMost(TestCluster.PATIENCE)
                 .until(() -> restarted.map("app").get("b", "").equals("2"));
         assertThat(restarted.status().isVoter()).isFalse();
-        assertThat(Files.exists(cluster.directory(0).resolve("ledger-2"))).isTrue();
+        assertThat(Files.exists(cluster.directory(0).resolve("ledger-" + epoch)))
+                .isTrue();
         // its directory knows the old voters only, and still it sees that somebody leads
         cluster.stop(1);
         cluster.stop(2);

@@ -78,7 +78,7 @@ final class RestoreTest {
 
         // then
         assertThat(restored.head().revision()).isEqualTo(revision);
-        assertThat(node.head().epoch().counter()).isEqualTo(restored.epoch()).isEqualTo(2);
+        assertThat(node.head().epoch().counter()).isEqualTo(restored.epoch());
         assertThat(next).isGreaterThan(revision + 1);
         assertThat(node.map("app").toMap()).isEqualTo(Map.of("a", "2", "b", "1"));
         assertThat(node.map("app").at(first).toMap()).isEqualTo(Map.of("a", "1"));

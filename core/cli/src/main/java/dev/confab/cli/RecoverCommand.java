@@ -174,6 +174,8 @@ final class RecoverCommand extends ProgramCommand {
                 recovered.asOf().toString(),
                 "permissionChanges",
                 recovered.permissionChanges(),
+                "schedules",
+                RestoreCommand.json(recovered.schedules()),
                 "description",
                 recovered.describe());
     }

@@ -5,6 +5,7 @@ import dev.confab.ConfabOptions;
 import dev.confab.cli.access.GrantTexts;
 import dev.confab.internal.backup.BackupLocation;
 import dev.confab.internal.json.Json;
+import dev.confab.model.Pending;
 import dev.confab.runtime.NewerBackups;
 import dev.confab.runtime.Restored;
 import java.nio.file.Files;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "  confab restore shop.backup --cluster shop --node orders-1 --data-directory /var/lib/orders",
             "",
-            "It contacts no node. Stop what is left of the old cluster first, and restore on one node only."
+            "It contacts no node. Stop the voters of the old cluster first, and restore on one node only."
         })
 final class RestoreCommand extends ProgramCommand {
 
@@ -41,6 +42,12 @@ final class RestoreCommand extends ProgramCommand {
             names = "--discard-newer",
             description = "Restore FILE although an automatic backup is newer, and lose its later writes.")
     private boolean isDiscarding;
+
+    @Option(
+            names = "--above",
+            paramLabel = "EPOCH",
+            description = "Begin an epoch with a higher counter than this one, which a wrong clock has made.")
+    private long above;
 
     @Mixin
     private StoppedNode node = new StoppedNode();
@@ -64,7 +71,8 @@ final class RestoreCommand extends ProgramCommand {
         Restored restored = Confab.restore(
                 node.options(CopyOptions.addBackups(options, settings, backups)),
                 file,
-                isDiscarding ? NewerBackups.DISCARD : NewerBackups.REFUSE);
+                isDiscarding ? NewerBackups.DISCARD : NewerBackups.REFUSE,
+                above);
         List<String> bounds = restored.historyBounds();
         return finish(Report.done(
                         "restored: " + restored.describe() + "\n",
@@ -82,10 +90,17 @@ final class RestoreCommand extends ProgramCommand {
                                 "asOf",
                                 restored.asOf().toString()))
                 .with(describeBounds(bounds), Json.object("historyBounds", bounds))
+                .with("", Json.object("schedules", json(restored.schedules())))
                 .with(
                         "next: " + node.nextStep() + ". Give it the cluster name " + cluster
                                 + ", and start the others with empty directories\n",
                         Json.object()));
+    }
+
+    static List<Object> json(List<Pending.Scheduled> schedules) {
+        return schedules.stream()
+                .<Object>map(each -> Json.object("id", each.id(), "due", each.due(), "changes", each.changes()))
+                .toList();
     }
 
     private static String describeBounds(List<String> needed) {

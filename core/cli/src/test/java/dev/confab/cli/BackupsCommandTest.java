@@ -69,7 +69,7 @@ final class BackupsCommandTest {
             assertThat(restore(catalog.lastWritten().orElseThrow() + options, "named")
                             .out())
                     .startsWith("restored: ")
-                    .isEqualTo(restore(bucket, "newest").out());
+                    .endsWith(restore(bucket, "newest").out().split(" begins ", 2)[1]);
         }
         try (Confab next = start("next", bucket + options).awaitReady(PATIENCE)) {
             assertThat(next.map("app").get("key")).contains("kept");

@@ -29,14 +29,21 @@ final class RecoveryCommandsTest {
         }
         Path directory = home.resolve("data");
         Map<String, String> environment = Map.of("HOME", home.toString(), "CONFAB_CLUSTER", "shop");
-        String[] restore = {"restore", backup.toString(), "--node=orders-1", "--data-directory=" + directory, "--json"};
+        String[] restore = {
+            "restore",
+            backup.toString(),
+            "--node=orders-1",
+            "--data-directory=" + directory,
+            "--above=3000000000",
+            "--json"
+        };
 
         // when
         Ended first = ShopCluster.run("", false, environment, restore);
         Ended second = ShopCluster.run("", false, environment, restore);
 
         // then
-        assertThat(first.out()).startsWith("{\"epoch\":2,");
+        assertThat(first.out()).startsWith("{\"epoch\":3000000001,").contains("\"schedules\":[]");
         assertThat(second.exitCode()).isEqualTo(1);
         assertWorksAlone("shop", directory);
     }
@@ -59,7 +66,7 @@ final class RecoveryCommandsTest {
             // then
             assertThat(look.exitCode()).isEqualTo(1);
             assertThat(look.out()).contains("\"recovered\":false", "\"silentVoters\":[\"orders-2\",\"orders-3\"]");
-            assertThat(forced.out()).startsWith("recovered: epoch 2 begins");
+            assertThat(forced.out()).containsPattern("^recovered: epoch \\d+ begins");
             assertWorksAlone(nodes.name(), nodes.home().resolve("orders-1"));
         }
     }

@@ -3,6 +3,7 @@ package dev.confab.runtime;
 import dev.confab.access.AccessMode;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.model.Pending;
 import dev.confab.rollout.RolloutPhase;
 import java.time.Instant;
 import java.util.Collections;
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
  * @param asOf the time of the last commit that is kept. Later revocations and key rotations must be repeated
  * @param permissionChanges how grants, mode and seals of a {@linkplain UntrustedCopies#trust trusted follower's} copy differ from
  *     the newest copy of voters and backups, one line each, for a person to read. Empty if no follower's copy is taken
- * @param remarks what {@link #describe} says about the copy, permissions and rollouts, for a person to read
+ * @param remarks what {@link #describe} says about the copy, permissions, rollouts and schedules, for a person to read
+ * @param schedules the scheduled changes that come back, sorted by due time. Those that are overdue take effect when the epoch begins
  */
 public record Recovered(
         long epoch,
@@ -37,12 +39,14 @@ public record Recovered(
         AccessMode accessMode,
         Instant asOf,
         List<String> permissionChanges,
-        String remarks) {
+        String remarks,
+        List<Pending.Scheduled> schedules) {
 
     public Recovered {
         heard = Map.copyOf(heard);
         silent = List.copyOf(silent);
         rollouts = Collections.unmodifiableSortedMap(new TreeMap<>(rollouts));
+        schedules = List.copyOf(schedules);
         permissionChanges = List.copyOf(permissionChanges);
     }
 

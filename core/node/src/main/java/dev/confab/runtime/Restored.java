@@ -2,6 +2,7 @@ package dev.confab.runtime;
 
 import dev.confab.access.AccessMode;
 import dev.confab.gossip.wire.Head;
+import dev.confab.model.Pending;
 import dev.confab.rollout.RolloutPhase;
 import java.time.Instant;
 import java.util.Collections;
@@ -20,7 +21,8 @@ import java.util.TreeMap;
  * @param asOf the time of the last commit that is kept. Later revocations and key rotations must be repeated
  * @param historyBounds the least bounds that keep its history, such as {@code history.age=366d}; only those that the restore's options
  *     do not reach
- * @param remarks what {@link #describe} says about permissions and rollouts, for a person to read
+ * @param remarks what {@link #describe} says about permissions, rollouts and schedules, for a person to read
+ * @param schedules the scheduled changes that come back, sorted by due time. Those that are overdue take effect when the epoch begins
  */
 public record Restored(
         long epoch,
@@ -30,10 +32,12 @@ public record Restored(
         AccessMode accessMode,
         Instant asOf,
         List<String> historyBounds,
-        String remarks) {
+        String remarks,
+        List<Pending.Scheduled> schedules) {
 
     public Restored {
         rollouts = Collections.unmodifiableSortedMap(new TreeMap<>(rollouts));
+        schedules = List.copyOf(schedules);
         historyBounds = List.copyOf(historyBounds);
     }
 

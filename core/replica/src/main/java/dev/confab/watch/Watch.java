@@ -79,9 +79,9 @@ public final class Watch {
      * restart of the process unless no commit was made in between. Where the revision lies ahead of this node, nothing is
      * heard until it has caught up; where it catches up by a snapshot from beyond, the whole present is told likewise.
      *
-     * <p>A position does not name its cluster. The first call therefore also carries the present values if the position is still ahead
-     * when the node has caught up, and always in a cluster that was founded from an automatic backup. A cluster that began empty
-     * cannot recognise an old position that it has reached itself: if {@code token().cluster()} has changed, use {@link #withPresent}.
+     * <p>The first call also carries the present values if the position is from the other side of a restore, a recovery or a founding from
+     * a backup, or is still ahead when the node has caught up. A cluster that began empty cannot recognise a position of another such
+     * cluster that it has reached itself: if {@code token().cluster()} has changed, use {@link #withPresent}.
      */
     public Watch after(long epoch, long revision) {
         requireAtLeastZero(epoch, "an epoch");

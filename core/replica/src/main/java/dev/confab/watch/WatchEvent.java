@@ -26,8 +26,8 @@ public final class WatchEvent {
     static {
         WatchEventAccess.EVENT.register(new WatchEventAccess() {
             @Override
-            public WatchEvent ofCommit(String namespace, Commit commit, List<KeyChange> changes) {
-                return new WatchEvent(namespace, commit, changes);
+            public WatchEvent ofCommit(String namespace, long epoch, Commit commit, List<KeyChange> changes) {
+                return new WatchEvent(namespace, epoch, commit, changes);
             }
 
             @Override
@@ -47,11 +47,11 @@ public final class WatchEvent {
     private final String reason;
     private final List<KeyChange> changes;
 
-    private WatchEvent(String namespace, Commit commit, List<KeyChange> changes) {
+    private WatchEvent(String namespace, long epoch, Commit commit, List<KeyChange> changes) {
         this.kind = Kind.COMMIT;
         this.isComplete = false;
         this.namespace = namespace;
-        this.epoch = commit.head().epoch().counter();
+        this.epoch = epoch;
         this.revision = commit.revision();
         this.time = commit.time();
         this.author = commit.author();
@@ -88,7 +88,10 @@ public final class WatchEvent {
         return namespace;
     }
 
-    /** The counter of the epoch in which {@link #revision} counts. */
+    /**
+     * The epoch in which {@link #revision} counts. The lower 32 bits are its counter. The others are 0, except in a cluster that was founded
+     * from an automatic backup: it counts its epochs from 1 again, so they tell it from the old cluster.
+     */
     public long epoch() {
         return epoch;
     }

@@ -8,8 +8,8 @@ import dev.confab.internal.gossip.broadcast.SnapshotBytes;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Commit;
-import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.codec.CommitCodec;
 import dev.confab.internal.state.codec.StateCodec;
 import dev.confab.model.ChainMismatchException;
@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The replica as the broadcast sees it: commits as opaque entries, the state as a snapshot. Confined to the node loop. */
-public record ReplicaLog(Replica replica, ClusterBinding clusterBinding) implements EntryLog {
+public record ReplicaLog(Replica replica, ClusterBinding clusterBinding, PreparedEpoch prepared) implements EntryLog {
 
     @Override
     public Head head() {
@@ -38,7 +38,7 @@ public record ReplicaLog(Replica replica, ClusterBinding clusterBinding) impleme
     /** What a peer sent may be anything: bytes that are no commit, or not the one its head names, contradict the log. */
     @Override
     public Result offer(Entry entry) {
-        if (entry.head().equals(head())) {
+        if (entry.head().equals(head()) || !accepts(entry.head())) {
             return Result.KNOWN;
         }
         try {
@@ -78,7 +78,12 @@ public record ReplicaLog(Replica replica, ClusterBinding clusterBinding) impleme
 
     @Override
     public boolean includes(Head earlier) {
-        return Continuations.includes(replica.state(), earlier.epoch(), earlier.revision());
+        return new Timeline(replica.state()).locate(earlier) == Timeline.Place.REACHED;
+    }
+
+    @Override
+    public boolean accepts(Head offered) {
+        return prepared.accepts(head(), offered);
     }
 
     @Override
@@ -103,7 +108,10 @@ public record ReplicaLog(Replica replica, ClusterBinding clusterBinding) impleme
         try {
             State state =
                     StateCodec.read(snapshot.bytes().read(), snapshot.bytes().length());
-            return state.head().equals(snapshot.head()) && !clusterBinding.isForeign(state) && replica.jump(state);
+            return state.head().equals(snapshot.head())
+                    && accepts(state.head())
+                    && !clusterBinding.isForeign(state)
+                    && replica.jump(state);
         } catch (MalformedException | IOException e) {
             return false;
         }

@@ -10,7 +10,9 @@ import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.leader.CommitPublisher;
 import dev.confab.internal.local.DataDirectory;
+import dev.confab.internal.local.EpochCounter;
 import dev.confab.internal.local.Identity;
+import dev.confab.internal.local.PreparedEpoch;
 import dev.confab.internal.raft.Ledger;
 import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
@@ -43,6 +45,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
     private final FoundingExecutor founding;
     private final ReleaseCheck releaseCheck;
     private final BlockedVoter blockedVoter;
+    private final PreparedEpoch prepared;
     private boolean wasOutdated;
     private volatile @Nullable String notice;
     private volatile Supplier<Optional<String>> shortage = Optional::empty;
@@ -57,6 +60,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         this.founding = new FoundingExecutor(context, own, this::startVoting);
         this.releaseCheck = new ReleaseCheck(context.replica(), context.peerProgress());
         this.blockedVoter = new BlockedVoter(context.options().node(), this::askWhoVotes);
+        this.prepared = PreparedEpoch.in(context.directory());
         DataDirectory directory = context.directory();
         if (directory != null && directory.failure().isPresent()) {
             directory.change(identity -> identity, context.threads(), () -> {}); // until the disk takes writes again
@@ -148,6 +152,12 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
             say("this node was a voter, but the files in " + directory.ledger()
                     + " are gone, and with them what it acknowledged, so it"
                     + " follows without a vote; put them back, or " + renewal());
+            return;
+        }
+        if (!prepared.wasStarted() && epoch() == 0) {
+            context.readiness()
+                    .fail("the copy that a restore or a recovery has put into its data directory is gone, and no other"
+                            + " may take its place; restore into an empty directory, or recover on another node");
             return;
         }
         Optional<String> newer = directory == null ? Optional.empty() : directory.newerLedger();
@@ -365,7 +375,13 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         }
         String what = "this node voted in an earlier epoch, and the cluster was recovered into epoch " + epoch()
                 + " elsewhere, so it follows without a vote; what it agreed on before is kept in " + directory.path();
-        if (context.options().isReplaceable()
+        if (!prepared.wasStarted()
+                && epoch() > EpochCounter.clockAt(context.clock().instant()) + 1) {
+            say("this node began epoch " + voted + " with a restore or a recovery, but other nodes have epoch "
+                    + epoch()
+                    + ", which is ahead of its clock, so it has their values and no vote; check the clocks, and restore"
+                    + " into an empty directory with --above " + epoch());
+        } else if (context.options().isReplaceable()
                 && Continuations.isAutomatic(context.replica().state())) {
             log.info(
                     "[{}] another pod has continued the cluster in epoch {}; this one may get a vote there",

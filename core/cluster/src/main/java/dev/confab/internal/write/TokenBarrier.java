@@ -6,8 +6,8 @@ import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaObserver;
 import dev.confab.internal.state.Commit;
-import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.Tokens;
 import dev.confab.model.ClosedException;
 import dev.confab.model.IndeterminateWriteException;
@@ -186,39 +186,20 @@ public final class TokenBarrier implements ReplicaObserver {
 
     /** Returns whether all is said, or will be once this node shows it. On the loop. */
     private boolean isSettled(Wait wait, State state) {
-        Token token = wait.token;
-        Token present = Tokens.of(state);
-        if (token.revision() == 0 || present.equals(token) || wasContinued(token, state)) {
+        Timeline.Place place = new Timeline(state).locate(wait.token);
+        if (place == Timeline.Place.REACHED) {
             complete(wait, state.revision());
-        } else if (state.revision() > 0 && !Tokens.isOf(token, state.settings())) {
-            fail(wait, anothers(token));
-        } else if (token.epochCounter() > present.epochCounter()) {
-            return false;
-        } else if (token.epochCounter() < present.epochCounter() || token.epochMark() != present.epochMark()) {
-            boolean isUnknown = state.revision() > 0;
-            if (isUnknown) {
-                fail(wait, superseded(token, present));
-            }
-            return isUnknown;
-        } else if (token.revision() <= present.revision()) {
-            complete(wait, present.revision());
-        } else {
-            return false;
+        } else if (place == Timeline.Place.OTHER_CLUSTER) {
+            fail(wait, anothers(wait.token));
+        } else if (!place.isYetToCome()) {
+            fail(wait, superseded(wait.token, Tokens.of(state)));
         }
-        return true;
-    }
-
-    /** An orderly end loses nothing, so the tokens from before it stay valid. */
-    private static boolean wasContinued(Token token, State state) {
-        return token.epochCounter() < state.head().epoch().counter()
-                && Continuations.ends(state).stream()
-                        .anyMatch(end -> token.revision() <= end.revision()
-                                && token.equals(Tokens.of(state.settings(), end.epoch(), token.revision())));
+        return !place.isYetToCome();
     }
 
     private void pull(Token token) {
         State state = replica.state();
-        if (state.head().epoch().counter() == token.epochCounter() && state.revision() < token.revision()) {
+        if (state.revision() > 0 && new Timeline(state).locate(token) == Timeline.Place.AHEAD) {
             catchUp.missing(token.revision());
         }
     }

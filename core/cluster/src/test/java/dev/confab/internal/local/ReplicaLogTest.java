@@ -2,6 +2,8 @@ package dev.confab.internal.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.gossip.wire.Epoch;
+import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.broadcast.Entry;
 import dev.confab.internal.replica.Replica;
@@ -18,12 +20,34 @@ final class ReplicaLogTest {
 
     private final CommitHistory history = CommitHistory.founded().grow(5);
     private final Replica replica = new Replica(PeerId.of("a"), history.stateAt(3), ReplicaLimits.DEFAULT);
-    private final ReplicaLog log = new ReplicaLog(replica, null);
+    private final ReplicaLog log = new ReplicaLog(replica, null, PreparedEpoch.NONE);
 
     @Test
     void shouldBeContinuedByTheNextCommitsWithoutApplyingThem() {
         assertThat(log.isContinuedBy(List.of(entry(4), entry(5), entry(6)))).isTrue();
         assertThat(log.head()).isEqualTo(history.stateAt(3).head());
+    }
+
+    @Test
+    void shouldTakeNothingFromPeersBeforeTheFirstCommitOfAPreparedEpoch() {
+        ReplicaLog restored = new ReplicaLog(replica, null, new PreparedEpoch(9, false));
+
+        restored.offer(entry(4));
+
+        assertThat(restored.head()).isEqualTo(history.stateAt(3).head());
+        assertThat(restored.accepts(headIn(9))).isFalse();
+    }
+
+    @Test
+    void shouldTakeOnlyThePreparedEpochFromPeersAfterARestart() {
+        ReplicaLog restarted = new ReplicaLog(replica, null, new PreparedEpoch(9, true));
+
+        assertThat(restarted.accepts(headIn(8))).isFalse();
+        assertThat(restarted.accepts(headIn(9))).isTrue();
+    }
+
+    private static Head headIn(long counter) {
+        return CommitHistory.founded(new Epoch(counter, 1)).state().head();
     }
 
     @Test

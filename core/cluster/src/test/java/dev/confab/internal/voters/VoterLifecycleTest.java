@@ -33,6 +33,7 @@ import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.PeerRejections;
+import dev.confab.internal.local.PreparedEpoch;
 import dev.confab.internal.local.Readiness;
 import dev.confab.internal.local.ReplicaLog;
 import dev.confab.internal.local.TransportSecurity;
@@ -137,7 +138,7 @@ final class VoterLifecycleTest {
                 self,
                 MembershipOptions.of(List.of(), MembershipOptions.MEMBERS_MAX),
                 Formation.settled(founder(transport, "a"), founding()),
-                new ReplicaLog(replica, clusterBinding),
+                new ReplicaLog(replica, clusterBinding, PreparedEpoch.NONE),
                 transport,
                 threads.loop(),
                 AgeClock.system(),

@@ -1,7 +1,7 @@
 package dev.confab.internal.backup;
 
-import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.Timeline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -68,8 +68,9 @@ public final class BackupFloor {
             return Optional.of(describe(found, own)
                     + "; to go on with that backup, delete this pod and all that have its state at once");
         }
-        return Continuations.mayReplace(
-                        own, found.lineage().epoch(), found.backup().revision())
+        return new Timeline(own)
+                        .locate(found.lineage().epoch(), found.backup().revision())
+                        .isReplaceable()
                 ? Optional.empty()
                 : Optional.of(describe(found, own) + "; if the voters are gone for good, run confab recover --backups "
                         + directory);

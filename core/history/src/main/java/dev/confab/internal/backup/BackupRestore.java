@@ -146,7 +146,7 @@ final class BackupRestore {
         Duration age =
                 Duration.between(loaded.stored().written(), context.clock().instant());
         log.warn(
-                "[{}] restored backup {} at revision={}, written {} s ago, as {}; {}; {}",
+                "[{}] restored backup {} at revision={}, written {} s ago, as {}; {}; {}{}",
                 context.node(),
                 loaded.stored().file(),
                 revision,
@@ -155,7 +155,9 @@ final class BackupRestore {
                         .map(settings -> "cluster " + settings.clusterId())
                         .orElse("a new cluster"),
                 loss(revision),
-                RestoredPermissions.describe(loaded.backup().state()));
+                RestoredPermissions.describe(loaded.backup().state()),
+                RestoredSchedules.in(loaded.backup().state(), context.clock().instant())
+                        .describe());
         return true;
     }
 

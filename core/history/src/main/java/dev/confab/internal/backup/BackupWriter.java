@@ -2,8 +2,8 @@ package dev.confab.internal.backup;
 
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.History;
-import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.time.Duration;
@@ -189,7 +189,8 @@ final class BackupWriter {
     /** An epoch that began on a copy of the directory must not outrank the cluster that went on here. */
     private static boolean succeeds(State state, Lineage owner, Listing listing) {
         long revision = listing.newest().map(StoredBackup::revision).orElse(1L);
-        return Lineage.of(state).succeeds(owner) && Continuations.mayReplace(state, owner.epoch(), revision);
+        return Lineage.of(state).succeeds(owner)
+                && new Timeline(state).locate(owner.epoch(), revision).isReplaceable();
     }
 
     /** Needs no {@link Claim}: this cluster takes writes already. */

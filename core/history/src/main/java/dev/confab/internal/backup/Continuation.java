@@ -8,6 +8,7 @@ import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
 import java.time.Duration;
@@ -138,7 +139,7 @@ public final class Continuation implements Steppable {
                         .orElseGet(() ->
                                 reading.heartbeat().orElseThrow().lineage().epoch()),
                 last.get());
-        if (!Continuations.mayReplace(state, replica.state().head())) {
+        if (!new Timeline(state).locate(replica.state().head()).isReplaceable()) {
             return Optional.empty(); // the directory is stale, or another cluster's
         }
         Optional<String> objection = reading.isClaimed()
@@ -204,7 +205,7 @@ public final class Continuation implements Steppable {
     private void advance(Attempt begun) throws IOException {
         Backup backup = begun.loaded().backup();
         boolean isOvertaken =
-                !Continuations.mayReplace(backup.state(), replica.state().head());
+                !new Timeline(backup.state()).locate(replica.state().head()).isReplaceable();
         try {
             begun.claim().step();
         } finally {

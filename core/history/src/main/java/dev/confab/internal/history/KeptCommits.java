@@ -5,9 +5,9 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.history.HistoryOptions;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.state.CompactionRevisions;
-import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.Timeline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -106,7 +106,8 @@ final class KeptCommits {
             long upTo = Math.min(
                     part.last().revision(), stretches.get(stretches.size() - 1).after());
             Epoch epoch = part.last().epoch();
-            if (after < upTo && (epochs.contains(epoch) || Continuations.includes(latest, epoch, upTo))) {
+            if (after < upTo
+                    && (epochs.contains(epoch) || new Timeline(latest).locate(epoch, upTo) == Timeline.Place.REACHED)) {
                 stretches.add(new Stretch(part.index(), after, upTo));
                 epochs.add(part.index().firstEpoch());
             }

@@ -29,7 +29,9 @@ record Balancing(Node node, HttpHandler api) implements HttpHandler {
         Connection connection = connection();
         boolean isReady = connection == Connection.READY;
         Response sent = isReady ? response.with("Keep-Alive", KEEP_ALIVE) : response.closing();
-        return response.status() == 503 || (!isReady && response.headers().containsKey("Confab-Connection"))
+        boolean isDenial = response.status() == 401 || response.status() == 403;
+        return response.status() == 503
+                        || (!isReady && (isDenial || response.headers().containsKey("Confab-Connection")))
                 ? sent.with("Confab-Connection", connection.name().toLowerCase(Locale.ROOT))
                 : sent;
     }

@@ -25,6 +25,7 @@ import dev.confab.internal.state.OrderRecords;
 import dev.confab.internal.state.Rules;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.Tokens;
 import dev.confab.internal.usage.KnownClient;
 import dev.confab.model.IndeterminateWriteException;
@@ -280,8 +281,7 @@ final class Call {
 
     /** A write stops waiting when its client has gone. A position that this node has does not fail because the timeout is over. */
     private CompletableFuture<Long> awaitReplica(Token other) {
-        boolean isAhead = other.epochCounter() > position.epochCounter()
-                || (isOfThisEpoch(other) && other.revision() > state.revision());
+        boolean isAhead = new Timeline(state).locate(other).isYetToCome();
         boolean endsWithClient = isAhead && !query.isRead();
         Duration left = timeout();
         CompletableFuture<Long> reached =

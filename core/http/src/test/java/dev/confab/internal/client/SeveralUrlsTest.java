@@ -13,6 +13,7 @@ import dev.confab.testing.LogCapture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -83,6 +84,20 @@ final class SeveralUrlsTest {
             await().atMost(PATIENCE)
                     .until(() -> client.map(ORDERS).get("size", "").equals("2"));
         }
+    }
+
+    @Test
+    void shouldNotEscapeARevocationToARestoredCopy() throws IOException {
+        voter.backup(home.resolve("backup"));
+        voter.map(ORDERS).put("size", "2").join();
+        Confab client = own.start(client(own.address, other.address).liveWithin(Duration.ofSeconds(1)));
+        Confab.restore(other.voter("copy").build(), home.resolve("backup"));
+        other.start(other.voter("copy"));
+
+        Files.writeString(own.acceptedToken, "o".repeat(32));
+
+        await().until(() -> client.status().problem().orElse("").contains("mend the token"));
+        assertThat(client.map(ORDERS).get("size")).contains("2");
     }
 
     @Test

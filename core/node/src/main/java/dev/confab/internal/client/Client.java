@@ -50,6 +50,7 @@ public final class Client extends Instance {
     private final Fetcher fetcher;
     private final Poller poller;
     private final ExtraFetches extraFetches;
+    private final ReturnProbes returnProbes;
     private final ClientTrials trials;
     private final Reporter reporter;
     private final ClientSettings.Reports reports;
@@ -86,6 +87,10 @@ public final class Client extends Instance {
         this.fetcher = new Fetcher(upstreams, settings, options, local, threads, file, AgeClock.system());
         this.poller = new Poller(fetcher, threads, options.liveWithin(), new SplittableRandom(), this::afterPoll);
         this.extraFetches = new ExtraFetches(fetcher, threads, this::afterExtraFetch);
+        this.returnProbes =
+                new ReturnProbes(upstreams, settings, options, local.replica(), fetcher.histories(), threads, () -> {
+                    var unused = extraFetches.fetch(Duration.ZERO);
+                });
         boolean takesPart = settings.rollouts() == ClientSettings.Rollouts.CANDIDATES;
         this.trials = new ClientTrials(
                 options, reads, threads, file.filter(copy -> takesPart).map(ExcerptFile::trialsPath), System::nanoTime);
@@ -147,6 +152,9 @@ public final class Client extends Instance {
         if (!isClosed.get()) {
             threads.loop().execute(start::afterPoll);
             contact.log();
+            if (poller.isServed()) {
+                returnProbes.probeIfDue();
+            }
             if (reports == ClientSettings.Reports.SENT) {
                 reporter.afterPoll(poller.last());
             }
@@ -243,6 +251,7 @@ public final class Client extends Instance {
         return Stream.of(
                         own,
                         contact.text(),
+                        returnProbes.problem(),
                         diskFailure(),
                         local.view().problem(),
                         missingLayers.problem(),

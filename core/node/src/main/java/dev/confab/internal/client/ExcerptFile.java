@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client's copy on disk, with which it starts in an outage. Its name and its first line differ from those of a replica, a bundle and
  * a backup, so that nothing takes it for a whole state. Each list of layers has a file of its own, and beside it a note of
- * the URL that it is from. Thread-safe.
+ * the URL that it is from and one of its {@link LeftHistories}. Thread-safe.
  */
 final class ExcerptFile {
 
@@ -52,6 +52,7 @@ final class ExcerptFile {
     private final Path directory;
     private final Path file;
     private final Path note;
+    private final Path leftFile;
     private final List<URI> urls;
     private final Path temporary;
     private final DelayedExecutor disk;
@@ -60,7 +61,7 @@ final class ExcerptFile {
     private final AtomicBoolean isUrlNoted = new AtomicBoolean();
     private volatile @Nullable String failure;
 
-    private record Copy(URI url, State excerpt) {}
+    record Copy(URI url, State excerpt, LeftHistories left) {}
 
     enum When {
         SOON,
@@ -76,6 +77,7 @@ final class ExcerptFile {
         this.directory = dataDirectory.resolve("client");
         this.file = directory.resolve(HexFormat.of().formatHex(hash, 0, NAME_BYTES) + ".excerpt");
         this.note = directory.resolve(HexFormat.of().formatHex(hash, 0, NAME_BYTES) + ".url");
+        this.leftFile = directory.resolve(HexFormat.of().formatHex(hash, 0, NAME_BYTES) + ".left");
         this.urls = settings.urls();
         this.temporary =
                 directory.resolve(file.getFileName() + "." + Long.toHexString(new SecureRandom().nextLong()) + ".tmp");
@@ -136,16 +138,36 @@ final class ExcerptFile {
         }
     }
 
-    /** Records that the URL leads to the cluster of that excerpt, unless the note names one of the client's already. Does not block. */
-    void noteUrl(URI url, State excerpt) {
-        if (!isUrlNoted.getAndSet(true)) {
-            keep(url, excerpt, When.SOON);
+    /** Returns true once if the note names none of the client's URLs. The caller then keeps a copy, which writes the note. */
+    boolean takeMissingNote() {
+        return !isUrlNoted.getAndSet(true);
+    }
+
+    /** Returns none if they cannot be read. Blocks on the disk. */
+    LeftHistories loadLeft() {
+        try {
+            return LeftHistories.parse(readLeft());
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.warn(
+                    "[{}] cannot use {} ({}), and returns to no history that it has left",
+                    client,
+                    leftFile,
+                    e.toString());
+            return LeftHistories.NONE;
         }
     }
 
-    /** Writes that excerpt, or a later one in its place. Does not block. */
-    void keep(URI url, State excerpt, When when) {
-        unwritten.set(new Copy(url, excerpt));
+    private String readLeft() throws IOException {
+        try (InputStream in = Files.newInputStream(leftFile)) {
+            return new String(in.readNBytes(NOTE_BYTES_MAX), UTF_8);
+        } catch (NoSuchFileException e) {
+            return "";
+        }
+    }
+
+    /** Writes that copy, or a later one in its place. Does not block. */
+    void keep(Copy copy, When when) {
+        unwritten.set(copy);
         if (when == When.SOON) {
             schedule(INTERVAL);
         }
@@ -165,7 +187,7 @@ final class ExcerptFile {
             return;
         }
         try {
-            write(copy.url(), copy.excerpt());
+            write(copy.url(), copy.excerpt(), copy.left().text());
             unwritten.compareAndSet(copy, null);
             failure = null;
         } catch (IOException e) {
@@ -175,8 +197,11 @@ final class ExcerptFile {
     }
 
     /** Several processes may share the directory, so each has a temporary file of its own. */
-    private void write(URI url, State excerpt) throws IOException {
+    private void write(URI url, State excerpt, String left) throws IOException {
         createDirectories();
+        if (!left.equals(readLeft())) { // first, or a crash could leave the client without its way back
+            DurableFile.replaceThrough(temporary, leftFile, out -> out.write(left.getBytes(UTF_8)));
+        }
         DurableFile.replaceThrough(temporary, file, out -> {
             out.write(FIRST_LINE);
             StateCodec.write(Excerpt.withoutRollouts(excerpt), out);

@@ -41,7 +41,12 @@ record ExcerptRequests(Upstream upstream, ClientSettings settings, NodeOptions o
         }
 
         boolean isLive(Duration liveWithin) {
-            return isNodeReady && asOfMillis.isPresent() && -asOfMillis.getAsLong() <= liveWithin.toMillis();
+            return isNodeReady && isConfirmed(liveWithin);
+        }
+
+        /** Whether a leader has confirmed the node's state within that time. */
+        boolean isConfirmed(Duration liveWithin) {
+            return asOfMillis.isPresent() && -asOfMillis.getAsLong() <= liveWithin.toMillis();
         }
     }
 

@@ -9,8 +9,8 @@ import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.rollout.RolloutExcerpt;
-import dev.confab.internal.text.Log;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,8 +33,6 @@ final class Fetcher {
     /** Longer than any poll. A process that was suspended may have missed an outage without a failure. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(20);
 
-    private static final Log LOG = Log.of(Fetcher.class);
-
     private final Upstreams upstreams;
     private final Function<Upstream, ExcerptRequests> requestsTo;
     private final Duration liveWithin;
@@ -42,6 +40,8 @@ final class Fetcher {
     private final NodeThreads threads;
     private final Optional<ExcerptFile> file;
     private final AgeClock clock;
+    private final HistorySwitch histories;
+    private final boolean hadCopy;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile @Nullable Confirmed confirmed;
     private volatile boolean hasBeenAnswered;
@@ -77,6 +77,14 @@ final class Fetcher {
         this.file = file;
         this.clock = clock;
         this.appliedNanos = clock.nanos();
+        this.hadCopy = local.replica().state().revision() > 0;
+        LeftHistories left =
+                file.filter(any -> hadCopy).map(ExcerptFile::loadLeft).orElse(LeftHistories.NONE);
+        this.histories = new HistorySwitch(options.node(), settings.urls(), liveWithin, left);
+    }
+
+    HistorySwitch histories() {
+        return histories;
     }
 
     /** All times of this class are by {@link AgeClock#nanos}, so an answer that comes after a sleep confirms only the time before it. */
@@ -96,12 +104,16 @@ final class Fetcher {
         try {
             boolean hasNews = hasBeenAnswered ? fetchNext(requests, waitMax) : fetchFirst(requests);
             upstreams.onFetched(upstream);
+            histories.onFetched();
             return hasNews;
         } catch (RequestFailure e) {
             if (e.kind() != RequestFailure.Kind.BUSY) {
                 needsWhole = true;
             }
-            throw upstreams.onFetchFailed(upstream, e);
+            histories.onFailed(upstream.url(), e.kind(), ownHistory(), clock.nanos());
+            RequestFailure ofAll = upstreams.onFetchFailed(upstream, e);
+            histories.openOffer().ifPresent(upstreams::moveTo);
+            throw ofAll;
         }
     }
 
@@ -113,8 +125,8 @@ final class Fetcher {
         if (answer.isLive(liveWithin)) {
             return apply(answer, State.EMPTY, own, askedNanos);
         }
-        if (own.head().isBehind(answer.parts().head()) && !isForeign(own, answer.parts())) {
-            onLoop(() -> take(answer.url(), answer.parts(), true));
+        if (own.head().isBehind(answer.parts().head()) && new Timeline(own).isSameHistoryAs(answer.parts())) {
+            onLoop(() -> take(answer, answer.parts(), true));
         }
         throw new RequestFailure(
                 RequestFailure.Kind.STALE,
@@ -141,13 +153,11 @@ final class Fetcher {
                     answer.url() + " leads to a node at " + head + ", which lacks commits of this client at "
                             + own.head() + "; if the cluster runs on an older copy of its disks, " + reset());
         }
-        boolean hasNews = isForeign(own, next)
-                || (own.head().isBehind(head)
-                        && (answer.parts().namespaceCount() > 0
-                                || !head.epoch().equals(own.head().epoch())));
+        boolean hasNews = !head.epoch().equals(own.head().epoch())
+                || (own.head().isBehind(head) && answer.parts().namespaceCount() > 0);
         long tookMillis = TimeUnit.NANOSECONDS.toMillis(clock.nanos() - askedNanos);
         onLoop(() -> {
-            take(answer.url(), next, hasNews);
+            take(answer, next, hasNews);
             areRolloutsOffered = answer.rolloutsTag().isPresent();
             answer.asOfMillis()
                     .ifPresent(millis -> confirm(new Confirmed(
@@ -204,55 +214,48 @@ final class Fetcher {
     }
 
     /** Takes that state if it is ahead, and ignores an older one of the same epoch. On the loop. */
-    private void take(URI url, State next, boolean hasNews) throws RequestFailure {
-        Head own = local.replica().state().head();
-        if (isForeign(local.replica().state(), next)) {
-            switchCluster(url, next);
+    private void take(Answer answer, State next, boolean hasNews) throws RequestFailure {
+        URI url = answer.url();
+        State own = local.replica().state();
+        if (!new Timeline(own).isSameHistoryAs(next)) {
+            switchHistory(answer, own, next);
         } else if (local.replica().advance(next)) {
-            file.ifPresent(copy -> copy.keep(url, next, hasNews ? ExcerptFile.When.SOON : ExcerptFile.When.AT_CLOSE));
-        } else if (next.head().epoch().compareTo(own.epoch()) < 0) {
+            keep(url, next, hasNews ? ExcerptFile.When.SOON : ExcerptFile.When.AT_CLOSE);
+        } else if (!next.head().epoch().equals(own.head().epoch())) {
             throw RequestFailure.unavailable(url + " leads to a node at " + next.head()
-                    + ", which has missed a recovery; this client is at " + own);
-        } else if (!next.head().epoch().equals(own.epoch())) {
-            throw foreign(url, "a cluster at " + next.head() + ", which does not continue this client's " + own);
-        } else if (!RolloutExcerpt.tagOf(next)
-                .equals(RolloutExcerpt.tagOf(local.replica().state()))) {
+                    + ", which has missed that its cluster was continued; this client is at " + own.head());
+        } else if (!RolloutExcerpt.tagOf(next).equals(RolloutExcerpt.tagOf(own))) {
             local.replica().amend(next);
         }
-        file.ifPresent(copy -> copy.noteUrl(url, local.replica().state()));
+        if (file.filter(ExcerptFile::takeMissingNote).isPresent()) {
+            keep(url, local.replica().state(), ExcerptFile.When.SOON);
+        }
     }
 
-    private static boolean isForeign(State own, State next) {
-        return own.settings().isAnotherClusterThan(next.settings());
-    }
-
-    /**
-     * A cluster that has lost all its voters is founded anew from its backup, under another id. The old one may be alive all the same,
-     * and then keeps its clients. On the loop.
-     */
-    private void switchCluster(URI url, State next) throws RequestFailure {
-        State own = local.replica().state();
+    private void switchHistory(Answer answer, State own, State next) throws RequestFailure {
+        URI url = answer.url();
         if (!Continuations.areRelated(own, next)) {
-            throw foreign(url, "another cluster than the one that this client's values are from");
+            throw RequestFailure.refused(
+                    url + " leads to another cluster than the one that this client's values are from;"
+                            + " correct the URL, or " + reset());
+        } else if (!answer.isConfirmed(liveWithin)) {
+            throw RequestFailure.unavailable(url + " leads to another history, at " + next.head()
+                    + ", which no leader confirms; run confab status there");
         }
-        if (liveFor().compareTo(Duration.ZERO) > 0 || !upstreams.areAllLostBut(url)) {
-            throw RequestFailure.unavailable(
-                    url + " leads to another cluster with the same past; this client switches to it"
-                            + " once its own has been silent on all URLs for live-within");
-        }
-        LOG.warn(
-                "[{}] switches from {} to {} at {}: its cluster is silent, and that one shares a backup with it;"
-                        + " check for writes that came after the backup",
-                local.replica().node(),
-                own.head(),
-                next.head(),
-                url);
+        histories.enter(url, own, next, ownHistory());
         local.replica().replace(next);
-        file.ifPresent(copy -> copy.keep(url, next, ExcerptFile.When.SOON));
+        keep(url, next, ExcerptFile.When.SOON);
     }
 
-    private RequestFailure foreign(URI url, String what) {
-        return RequestFailure.refused(url + " leads to " + what + "; correct the URL, or " + reset());
+    private HistorySwitch.Own ownHistory() {
+        if (confirmed == null && !hadCopy) {
+            return HistorySwitch.Own.UNCHOSEN;
+        }
+        return liveFor().compareTo(Duration.ZERO) > 0 ? HistorySwitch.Own.LIVE : HistorySwitch.Own.SILENT;
+    }
+
+    private void keep(URI url, State excerpt, ExcerptFile.When when) {
+        file.ifPresent(copy -> copy.keep(new ExcerptFile.Copy(url, excerpt, histories.left()), when));
     }
 
     private String reset() {

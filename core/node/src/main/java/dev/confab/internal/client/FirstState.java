@@ -48,7 +48,9 @@ final class FirstState {
                 options.node(),
                 otherUrl.get(),
                 served.url());
-        file.noteUrl(served.url(), served.parts());
+        if (file.takeMissingNote()) {
+            file.keep(new ExcerptFile.Copy(served.url(), served.parts(), LeftHistories.NONE), ExcerptFile.When.SOON);
+        }
         return served.parts();
     }
 

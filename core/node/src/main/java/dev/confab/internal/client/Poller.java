@@ -72,9 +72,10 @@ final class Poller implements ClientHealth.Contact {
         return hasBeenServed;
     }
 
-    /** Whether at least that many polls in a row have failed, and one for each URL. */
+    /** Whether at least that many polls in a row have failed, and one for each URL, and none offers another history. */
     boolean haveAllFailed(int failuresMin) {
-        return last.failures() >= Math.max(failuresMin, fetcher.urlCount());
+        return last.failures() >= Math.max(failuresMin, fetcher.urlCount())
+                && !fetcher.histories().hasOffer();
     }
 
     boolean isServed() {

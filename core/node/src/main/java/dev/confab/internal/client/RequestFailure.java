@@ -14,6 +14,12 @@ final class RequestFailure extends Exception {
         STALE,
         /** A healthy node has too much to do. */
         BUSY,
+        /** A live node has another history with the same past, which the client may not enter yet. */
+        OTHER_HISTORY,
+
+        /** A live node refuses the token, or a layer. */
+        DENIED,
+
         /** The token, the grants or the URL must be corrected. */
         REFUSED
     }
@@ -36,7 +42,7 @@ final class RequestFailure extends Exception {
     }
 
     boolean isRefusal() {
-        return kind == Kind.REFUSED;
+        return kind == Kind.REFUSED || kind == Kind.DENIED;
     }
 
     String text() {

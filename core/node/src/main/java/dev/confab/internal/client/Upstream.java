@@ -206,6 +206,9 @@ final class Upstream {
         if (status == 503) {
             return new RequestFailure(isNodeReady(http) ? RequestFailure.Kind.BUSY : RequestFailure.Kind.STALE, text);
         }
+        if ((status == 401 || status == 403) && detail != null && isNodeReady(http)) {
+            return new RequestFailure(RequestFailure.Kind.DENIED, text);
+        }
         return REFUSALS.contains(status) ? RequestFailure.refused(text) : RequestFailure.unavailable(text);
     }
 

@@ -25,6 +25,9 @@ final class Upstreams {
     private final PeerId client;
     private final List<Upstream> all = new ArrayList<>();
 
+    /** The same URLs with connections of their own, so that a dead one does not cost the polls theirs. */
+    private final List<Upstream> forProbes = new ArrayList<>();
+
     /** The latest failure of each URL since a fetch last succeeded. */
     private final Map<Upstream, RequestFailure> failures = new LinkedHashMap<>();
 
@@ -39,6 +42,10 @@ final class Upstreams {
         Connections connections = new Connections(settings);
         settings.urls().forEach(url -> all.add(new Upstream(url, settings, proxies, connections)));
         Collections.shuffle(all, random);
+        if (all.size() > 1) {
+            Connections apart = new Connections(settings);
+            settings.urls().forEach(url -> forProbes.add(new Upstream(url, settings, proxies, apart)));
+        }
     }
 
     int size() {
@@ -47,6 +54,14 @@ final class Upstreams {
 
     synchronized Upstream current() {
         return all.get(index);
+    }
+
+    List<Upstream> forProbes() {
+        return forProbes;
+    }
+
+    synchronized void moveTo(URI url) {
+        index = all.stream().map(Upstream::url).toList().indexOf(url);
     }
 
     /** Does nothing if the client has already left that URL, since several requests may fail there. */
@@ -67,14 +82,6 @@ final class Upstreams {
                 failures.values().stream().map(RequestFailure::text).distinct().collect(Collectors.joining("; ")));
     }
 
-    /** Whether each other URL has failed since a fetch last succeeded. A stale or busy node may soon serve again, so it does not count. */
-    synchronized boolean areAllLostBut(URI url) {
-        return all.stream().filter(each -> !each.url().equals(url)).allMatch(each -> {
-            RequestFailure failure = failures.get(each);
-            return failure != null && (failure.isRefusal() || failure.kind() == RequestFailure.Kind.UNAVAILABLE);
-        });
-    }
-
     /** Logs the refusals of other URLs, which would otherwise go unnoticed until the client needs one of them. */
     synchronized void onFetched(Upstream served) {
         failures.remove(served);
@@ -90,5 +97,6 @@ final class Upstreams {
     /** Ends the requests that are under way, and refuses later ones. */
     void abort() {
         all.forEach(Upstream::abort);
+        forProbes.forEach(Upstream::abort);
     }
 }

@@ -14,8 +14,8 @@ import dev.confab.internal.gossip.wire.HeadCodec;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.ClusterBinding;
-import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.Timeline;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -110,7 +110,7 @@ public final class ContinuationCheck {
             return Optional.of(
                     node + " is of another cluster with this name; mount that cluster's backups, or delete its pods");
         }
-        return Continuations.mayReplace(closed, head)
+        return new Timeline(closed).locate(head).isReplaceable()
                 ? Optional.empty()
                 : Optional.of(node + " is at " + head
                         + "; if this lasts, the directory is a stale copy: mount the right one, or run confab recover");

@@ -25,6 +25,7 @@ import dev.confab.internal.local.DataDirectory;
 import dev.confab.internal.local.Identity;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
+import dev.confab.internal.local.PreparedEpoch;
 import dev.confab.internal.local.ReplicaLog;
 import dev.confab.internal.local.TransportSecurity;
 import dev.confab.internal.state.Rules;
@@ -104,6 +105,7 @@ final class NodeNetwork {
     static Gossip gossip(
             NodeOptions options,
             LocalState local,
+            PreparedEpoch prepared,
             Transport transport,
             NodeLoop loop,
             Random random,
@@ -119,7 +121,7 @@ final class NodeNetwork {
                 self,
                 membership(options, local.directory()),
                 formation(options, local, self, random),
-                new ReplicaLog(local.replica(), local.clusterBinding()),
+                new ReplicaLog(local.replica(), local.clusterBinding(), prepared),
                 transport,
                 loop,
                 AgeClock.system(),

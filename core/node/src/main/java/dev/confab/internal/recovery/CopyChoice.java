@@ -6,16 +6,18 @@ import dev.confab.internal.backup.BackupCatalog;
 import dev.confab.internal.backup.BackupLocation;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.local.ClusterBinding;
+import dev.confab.internal.local.EpochCounter;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.node.CopySurvey;
 import dev.confab.internal.node.CopySurvey.PeerCopy;
-import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.PermissionChanges;
 import dev.confab.internal.state.Rules;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.text.Escapes;
 import dev.confab.runtime.UntrustedCopies;
 import dev.confab.runtime.UntrustedCopyException;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,9 +78,10 @@ final class CopyChoice {
         long known = Math.max(
                 head().epoch().counter(),
                 backups.map(BackupCatalog::highestEpoch).orElse(0L));
+        long plausible = Math.max(known, EpochCounter.clockAt(Instant.now())) + EPOCH_LEAD_MAX;
         long highest = peers.stream()
                 .map(peer -> peer.head().epoch().counter())
-                .filter(epoch -> epoch - known <= EPOCH_LEAD_MAX)
+                .filter(epoch -> epoch <= plausible)
                 .reduce(known, Math::max);
         return new ChosenCopy(
                 kept, highest, "the source is " + source + "; " + String.join("; ", notes), permissionChanges);
@@ -173,7 +176,7 @@ final class CopyChoice {
     }
 
     private void replace(Backup newer, String newerSource) {
-        if (!Continuations.mayReplace(newer.state(), head())) {
+        if (!new Timeline(newer.state()).locate(head()).isReplaceable()) {
             throw new IllegalStateException("there are two histories: " + newerSource + " is at "
                     + newer.state().head() + ", but lacks revisions of " + source + " at " + head()
                     + ". To keep the latter, name its own backups directory or an empty one, and trust no follower");
@@ -205,7 +208,7 @@ final class CopyChoice {
     /** The copies with revisions that the kept one lacks. */
     private List<PeerCopy> ahead() {
         return peers.stream()
-                .filter(peer -> !Continuations.mayReplace(kept.state(), peer.head()))
+                .filter(peer -> !new Timeline(kept.state()).locate(peer.head()).isReplaceable())
                 .toList();
     }
 

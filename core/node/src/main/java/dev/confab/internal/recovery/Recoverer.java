@@ -3,12 +3,14 @@ package dev.confab.internal.recovery;
 import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.backup.RestoredSchedules;
 import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.transport.Hello;
 import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.local.ClusterBinding;
 import dev.confab.internal.local.DataDirectory;
+import dev.confab.internal.local.EpochCounter;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.node.CopySurvey;
 import dev.confab.internal.node.CopySurvey.PeerCopy;
@@ -30,6 +32,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -88,13 +91,14 @@ public final class Recoverer {
         Recoverer recoverer = new Recoverer(options, place);
         Surveyed surveyed = recoverer.look(survey);
         ChosenCopy copy = surveyed.choice().choose(untrusted);
-        long epoch = Math.incrementExact(Math.max(surveyed.votedEpoch(), copy.highestEpoch()));
+        EpochCounter epoch = EpochCounter.above(Math.max(surveyed.votedEpoch(), copy.highestEpoch()), Instant.now());
         String account = Stream.concat(Stream.of(copy.describe()), copy.content().omissions().stream())
                 .collect(Collectors.joining("; "));
         State kept = copy.content().state();
         InterruptedRollouts rollouts = InterruptedRollouts.in(kept);
+        RestoredSchedules schedules = RestoredSchedules.in(kept, Instant.now());
         Recovered found = new Recovered(
-                epoch,
+                epoch.value(),
                 copy.head(),
                 surveyed.own(),
                 surveyed.heard(),
@@ -103,12 +107,14 @@ public final class Recoverer {
                 Grants.of(kept).mode(),
                 kept.time(),
                 copy.permissionChanges(),
-                account + rollouts.describe());
+                account + rollouts.describe() + schedules.describe(),
+                schedules.all());
         if (!isForced) {
             throw new RecoveryNotForcedException(found);
         }
         recoverer.begin(found, copy.content(), !copy.head().equals(surveyed.reached()));
         log.warn("[{}] recovered: {}", options.node(), found.describe());
+        epoch.awaitPassed();
         return found;
     }
 

@@ -4,10 +4,12 @@ import dev.confab.gossip.wire.Address;
 import dev.confab.internal.backup.BackupCatalog;
 import dev.confab.internal.backup.BackupLocation;
 import dev.confab.internal.backup.RestoredPermissions;
+import dev.confab.internal.backup.RestoredSchedules;
 import dev.confab.internal.gossip.transport.TlsAccess;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.HistoryExtent;
 import dev.confab.internal.local.DataDirectory;
+import dev.confab.internal.local.EpochCounter;
 import dev.confab.internal.local.Identity;
 import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
@@ -33,7 +35,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Puts a backup into the directory of a node that was in no cluster yet, and makes that node the only voter of the next epoch.
+ * Puts a backup into the directory of a node that was in no cluster yet, and makes that node the only voter of a new epoch.
  *
  * <p>One durable write of the identity makes the step, as in {@link Recoverer}: before it the directory is that of a node which
  * was nowhere, and a restore that was cut off is done again.
@@ -43,7 +45,20 @@ public final class Restorer {
     private static final Log log = Log.of(Restorer.class);
     private static final Address UNKNOWN = new Address("unknown", 0);
 
-    private Restorer() {}
+    private final NodeOptions options;
+    private final NewerBackups newer;
+    private final long above;
+
+    /** @param above a counter that the new epoch must exceed; 0 if none is known */
+    public Restorer(NodeOptions options, NewerBackups newer, long above) {
+        if (above < 0 || above >= EpochCounter.MAX) {
+            throw new IllegalArgumentException("the epoch to outrank must be 0 to " + (EpochCounter.MAX - 1) + ", was "
+                    + above + "; give the counter that confab status shows");
+        }
+        this.options = options;
+        this.newer = newer;
+        this.above = above;
+    }
 
     /**
      * Blocks on the disk.
@@ -51,30 +66,30 @@ public final class Restorer {
      * @throws IllegalStateException where the backup or the directory cannot be used; nothing has changed then
      * @throws UncheckedIOException where one cannot be read or the other written
      */
-    public static Restored restore(NodeOptions options, Path file, NewerBackups newer) {
+    public Restored restore(Path file) {
         BackupLocation parent = new BackupLocation.Directory(file.resolveSibling("."));
-        return restore(options, new Source(file.toString(), parent, beside -> beside.readFile(file)), newer);
+        return restore(new Source(file.toString(), parent, beside -> beside.readFile(file)));
     }
 
     /** As the other, also from an object, or from the newest backup under a bucket's prefix. */
-    public static Restored restore(NodeOptions options, String file, NewerBackups newer) {
+    public Restored restore(String file) {
         if (!(BackupLocation.parse(file) instanceof BackupLocation.Bucket bucket)) {
-            return restore(options, Path.of(file), newer);
+            return restore(Path.of(file));
         }
         if (!bucket.prefix().endsWith(".backup/")) {
-            return restore(options, new Source(file, bucket, BackupCatalog::readLastWritten), newer);
+            return restore(new Source(file, bucket, BackupCatalog::readLastWritten));
         }
         String key = bucket.prefix().substring(0, bucket.prefix().length() - 1);
         int name = key.lastIndexOf('/') + 1;
         var parent = new BackupLocation.Bucket(bucket.name(), key.substring(0, name), bucket.query());
-        return restore(options, new Source(file, parent, beside -> beside.readFile(key.substring(name))), newer);
+        return restore(new Source(file, parent, beside -> beside.readFile(key.substring(name))));
     }
 
     /** The backup to restore: its name for messages, where it is, and how to read it there. */
     private record Source(String file, BackupLocation parent, Function<BackupCatalog, Backup> read) {}
 
     /** The file may be one of the automatic backups, with newer ones beside it. */
-    private static Restored restore(NodeOptions options, Source source, NewerBackups newer) {
+    private Restored restore(Source source) {
         Packaging.requireCore();
         BackupLocation named = Objects.requireNonNullElse(options.backups(), source.parent());
         Path place = options.dataDirectory();
@@ -88,7 +103,7 @@ public final class Restorer {
                 }
                 return backup;
             };
-            return restore(options, source.file(), checked, backups);
+            return restore(source.file(), checked, backups);
         }
     }
 
@@ -103,7 +118,7 @@ public final class Restorer {
         });
     }
 
-    private static Restored restore(NodeOptions options, String file, Supplier<Backup> source, BackupCatalog backups) {
+    private Restored restore(String file, Supplier<Backup> source, BackupCatalog backups) {
         Path place = options.dataDirectory();
         if (place == null) {
             throw new IllegalStateException("a node without a dataDirectory cannot restore a backup; name one");
@@ -118,13 +133,16 @@ public final class Restorer {
         }
         Rules.requireKnown(backup.state(), "backup " + file);
         Random random = new SecureRandom();
-        long epoch = Math.max(backup.state().head().epoch().counter(), highestEpoch(options, backups)) + 1;
+        long known = Math.max(backup.state().head().epoch().counter(), highestEpoch(backups));
+        EpochCounter epoch = EpochCounter.above(Math.max(known, above), Instant.now());
         try (backup;
                 DataDirectory directory = DataDirectory.open(
                         place, options.cluster(), options.node(), random.nextLong(), System.currentTimeMillis())) {
             requireUnused(directory);
             install(directory, options, backup);
-            return begin(directory, options, backup, epoch);
+            Restored restored = begin(directory, backup, epoch);
+            epoch.awaitPassed();
+            return restored;
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "dataDirectory " + place + " could not take the backup; free space there or make it writable, then"
@@ -133,7 +151,7 @@ public final class Restorer {
         }
     }
 
-    private static long highestEpoch(NodeOptions options, BackupCatalog backups) {
+    private long highestEpoch(BackupCatalog backups) {
         try {
             return options.backups() != null || backups.isInUse() ? backups.highestEpoch() : 0;
         } catch (IllegalStateException e) { // their loss may be the reason for the restore
@@ -159,25 +177,34 @@ public final class Restorer {
         }
     }
 
-    private static Restored begin(DataDirectory directory, NodeOptions options, Backup backup, long epoch) {
+    private Restored begin(DataDirectory directory, Backup backup, EpochCounter epoch) {
         State state = backup.state();
         List<String> bounds = HistoryExtent.of(backup).neededBeyond(options.history(), Instant.now());
         long nonce = new SecureRandom().nextLong();
         Address address = options.advertise() != null
                 ? options.advertise()
                 : options.listen() != null ? options.listen() : UNKNOWN;
-        directory.become(directory.identity().aloneIn(state.settings().clusterId(), epoch, address, nonce));
+        directory.become(directory.identity().aloneIn(state.settings().clusterId(), epoch.value(), address, nonce));
         InterruptedRollouts rollouts = InterruptedRollouts.in(state);
+        RestoredSchedules schedules = RestoredSchedules.in(state, Instant.now());
         Restored restored = new Restored(
-                epoch,
+                epoch.value(),
                 state.head(),
                 backup.oldest(),
                 rollouts.phases(),
                 Grants.of(state).mode(),
                 state.time(),
                 bounds,
-                RestoredPermissions.describe(state) + rollouts.describe());
+                RestoredPermissions.describe(state) + rollouts.describe() + schedules.describe() + describeClock(epoch),
+                schedules.all());
         log.info("[{}] restored a backup: {}", options.node(), restored.describe());
         return restored;
+    }
+
+    private String describeClock(EpochCounter epoch) {
+        return epoch.isAheadOfClock() && above == 0
+                ? ". This machine's clock is wrong, or was at an earlier restore, so it cannot number the epoch; if this backup"
+                        + " was restored before, restore it again with --above and the epoch that began then"
+                : "";
     }
 }

@@ -8,6 +8,7 @@ import dev.confab.internal.gossip.wire.Epochs;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.codec.CommitCodec;
 import dev.confab.internal.supervision.Supervisor;
 import dev.confab.internal.text.Log;
@@ -146,7 +147,7 @@ public final class Replica implements ReplicaView {
     }
 
     /**
-     * Takes a whole state, as a snapshot brings it, if that lies ahead and {@link Continuations#mayReplace may replace} this copy. The recent commits are
+     * Takes a whole state, as a snapshot brings it, if that lies ahead and {@linkplain Timeline.Place#isReplaceable may replace} this copy. The recent commits are
      * forgotten; observers hear of one jump.
      *
      * @return whether it did; if not, nothing has changed
@@ -171,7 +172,7 @@ public final class Replica implements ReplicaView {
         if (!before.head().isBehind(newer.head())) {
             return false;
         }
-        if (!Continuations.mayReplace(newer, before.head())) {
+        if (!new Timeline(newer).locate(before.head()).isReplaceable()) {
             refused = newer.head().epoch();
             return false;
         }
@@ -180,7 +181,7 @@ public final class Replica implements ReplicaView {
     }
 
     /**
-     * Takes that state without the checks of {@link #advance}. A client calls it to switch to a related cluster, whose heads cannot be
+     * Takes that state without the checks of {@link #advance}. A client calls it to switch to another history, whose heads cannot be
      * compared with those of the old one.
      */
     public void replace(State other) {
@@ -251,7 +252,7 @@ public final class Replica implements ReplicaView {
     public boolean isRival(Head other) {
         int byEpoch = other.epoch().compareTo(state.head().epoch());
         return byEpoch < 0
-                ? !Continuations.mayReplace(state, other)
+                ? !new Timeline(state).locate(other).isReplaceable()
                 : clashes(other, state.head()) || (byEpoch > 0 && other.epoch().equals(refused));
     }
 

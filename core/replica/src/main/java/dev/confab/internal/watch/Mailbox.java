@@ -2,6 +2,7 @@ package dev.confab.internal.watch;
 
 import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.Timeline;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.KeyChange;
 import dev.confab.watch.WatchEvent;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Mailbox {
 
     private final String namespace;
+    private final long firstEpoch;
     private final Selection selection;
     private final boolean isLatest;
     private final int max;
@@ -37,10 +39,12 @@ final class Mailbox {
     private @Nullable NamespaceView newest;
     private Start.@Nullable After skipped;
     private boolean isAhead; // whether the listener resumed at a revision that this node had not reached
+    private boolean isInOtherEpoch; // than that in which the listener resumed
     private boolean isRewound;
 
     Mailbox(WatchRequest request, NamespaceView present) {
         this.namespace = present.namespace();
+        this.firstEpoch = present.epoch();
         this.selection = request.selection();
         this.isLatest = request.mode() == Delivery.LATEST;
         this.max = request.queueMax();
@@ -67,6 +71,7 @@ final class Mailbox {
     void skipTo(Start.After known, NamespaceView present) {
         skipped = known;
         isAhead = !known.isAt(present);
+        isInOtherEpoch = known.epoch() != present.epoch();
     }
 
     /** Whether the listener resumed at a position that this node may not have reached. */
@@ -74,23 +79,17 @@ final class Mailbox {
         return isAhead && skipped != null;
     }
 
-    /** Whether the listener gets nothing until {@link #onCaughtUp}, although it may not know the present values. */
+    /** Whether the listener gets nothing for now, although what it knows may be of another history. */
     boolean isHeldBack() {
-        return Start.After.UNREACHABLE.equals(skipped);
+        return isAhead() && isInOtherEpoch;
     }
 
-    /** The listener's position may be of another cluster, so reaching it proves nothing. All is skipped until {@link #onCaughtUp}. */
-    void distrust(NamespaceView present) {
-        if (isAhead && skipped != null && skipped.covers(present)) {
-            skipped = Start.After.UNREACHABLE;
-        }
-    }
-
-    /** The view has all that was committed before the listener resumed. A position beyond it is therefore of another cluster. */
+    /** The view has all that was committed before the listener resumed. A position beyond it is therefore of another history. */
     void onCaughtUp(NamespaceView present) {
         if (isAhead && skipped != null && skipped.covers(present) && !skipped.isAt(present)) {
             beginAnew(present);
         }
+        isInOtherEpoch = false;
     }
 
     Selection selection() {
@@ -108,7 +107,7 @@ final class Mailbox {
         } else if (matching.isEmpty() || isSkipped(after)) {
             passBy(after);
         } else {
-            add(new Waiting(event(after.namespace(), commit, matching), after));
+            add(new Waiting(event(after.namespace(), after.epoch(), commit, matching), after));
         }
     }
 
@@ -153,7 +152,7 @@ final class Mailbox {
         }
     }
 
-    /** A client has switched to another cluster, in which the epochs and revisions of the old one mean nothing. */
+    /** A client has switched to another history, in which the epochs and revisions of the old one mean nothing. */
     void switchTo(NamespaceView after) {
         isRewound = true;
         if (isAhead()) {
@@ -223,15 +222,20 @@ final class Mailbox {
     private Optional<WatchEvent> replayed(RecentCommit recent) {
         CommitChanges changes = CommitChanges.of(recent);
         List<KeyChange> matching = changes.in(namespace, selection);
-        return matching.isEmpty() ? Optional.empty() : Optional.of(event(namespace, changes.commit(), matching));
+        return matching.isEmpty()
+                ? Optional.empty()
+                : Optional.of(event(namespace, firstEpoch, changes.commit(), matching));
     }
 
-    private static WatchEvent event(String namespace, Commit commit, List<KeyChange> matching) {
-        return WatchEventAccess.EVENT.get().ofCommit(namespace, commit, matching);
+    /** @param knownEpoch that of any view of the commit's cluster */
+    private static WatchEvent event(String namespace, long knownEpoch, Commit commit, List<KeyChange> matching) {
+        long epoch = Timeline.listenerEpochOf(commit.head().epoch(), knownEpoch);
+        return WatchEventAccess.EVENT.get().ofCommit(namespace, epoch, commit, matching);
     }
 
     /** The listener need not hear of it; what it knows is as good as the view, unless something waits. */
     private void passBy(NamespaceView after) {
+        isInOtherEpoch &= skipped != null && skipped.epoch() != after.epoch();
         if (queue.isEmpty() && newest == null) {
             heard = DeliveredState.of(after);
         }

@@ -4,6 +4,7 @@ import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.rollout.Rollouts;
 import java.time.Instant;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.List;
 /**
  * One namespace at one revision. Shares its structure with the states around it, so holding one costs little. Immutable.
  *
+ * @param epoch see {@link Timeline#listenerEpoch}
  * @param lastRolloutEnd see {@link Rollouts#lastEndIn}
  */
 public record NamespaceView(
@@ -31,6 +33,6 @@ public record NamespaceView(
             lastRolloutEnd = Math.max(lastRolloutEnd, Rollouts.lastEndIn(state, layer));
         }
         return new NamespaceView(
-                namespace, state.head().epoch().counter(), state.revision(), state.time(), values, lastRolloutEnd);
+                namespace, new Timeline(state).listenerEpoch(), state.revision(), state.time(), values, lastRolloutEnd);
     }
 }

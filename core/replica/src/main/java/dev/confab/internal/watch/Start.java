@@ -15,9 +15,6 @@ public sealed interface Start {
         /** Stands for the epoch at registration. */
         public static final long PRESENT_EPOCH = -1;
 
-        /** Covers every view. */
-        static final After UNREACHABLE = new After(Long.MAX_VALUE, Long.MAX_VALUE);
-
         static After of(NamespaceView view) {
             return new After(view.epoch(), view.revision());
         }

@@ -11,7 +11,7 @@ public interface WatchEventAccess {
 
     ApiAccess<WatchEventAccess> EVENT = ApiAccess.to(WatchEvent.class);
 
-    WatchEvent ofCommit(String namespace, Commit commit, List<KeyChange> changes);
+    WatchEvent ofCommit(String namespace, long epoch, Commit commit, List<KeyChange> changes);
 
     /**
      * Returns one that stands in for commits.

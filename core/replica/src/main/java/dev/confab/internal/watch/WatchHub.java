@@ -9,8 +9,8 @@ import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.replica.ReplicaObserver;
 import dev.confab.internal.replica.ReplicaView;
 import dev.confab.internal.state.Commit;
-import dev.confab.internal.state.Continuations;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.model.ClosedException;
 import dev.confab.replica.BoundExceededException;
@@ -333,15 +333,9 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     }
 
     private static Consumer<Mailbox> jump(State before, State after, NamespaceView from, NamespaceView to) {
-        if (before.settings().isAnotherClusterThan(after.settings())) {
-            return mailbox -> mailbox.switchTo(to);
-        }
-        return mailbox -> {
-            if (before.revision() == 0 && mailbox.isAhead() && Continuations.isFoundedFromBackup(after)) {
-                mailbox.distrust(to); // the node was empty when the listener resumed
-            }
-            mailbox.jump(from, to);
-        };
+        return new Timeline(after).locate(before).isReplaceable()
+                ? mailbox -> mailbox.jump(from, to)
+                : mailbox -> mailbox.switchTo(to);
     }
 
     private Collection<WatchSubscription> watching(Object subject) {
@@ -404,22 +398,9 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
         if (request.start() instanceof Start.Present) {
             mailbox.openWith(WatchEvent.Kind.PRESENT, view);
         } else if (request.start() instanceof Start.After after) {
-            if (after.hasEpoch() && Continuations.isFoundedFromBackup(readableState.state())) {
-                resumeWithPresent(mailbox, after, view);
-            } else {
-                resume(mailbox, after.inEpochOf(view), view, isReplayed);
-            }
+            resume(mailbox, after.inEpochOf(view), view, isReplayed);
         }
         return mailbox;
-    }
-
-    /** A position does not name its cluster, and a cluster that was founded from a backup reuses the old cluster's positions. */
-    private static void resumeWithPresent(Mailbox mailbox, Start.After after, NamespaceView view) {
-        if (after.covers(view) && !after.isAt(view)) {
-            mailbox.skipTo(Start.After.UNREACHABLE, view); // or a lagging node would take the listener back
-        } else {
-            mailbox.openWith(WatchEvent.Kind.DIFFERENCE, view);
-        }
     }
 
     private void resume(Mailbox mailbox, Start.After after, NamespaceView view, boolean isReplayed) {
@@ -431,19 +412,18 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
             mailbox.skipTo(after, view);
             return;
         }
-        Optional<List<RecentCommit>> missed = isReplayed && (after.epoch() == view.epoch() || wasContinued(after, view))
-                ? replica.after(after.revision(), Long.MAX_VALUE)
-                : Optional.empty();
+        Optional<List<RecentCommit>> missed =
+                isReplayed && leadsTo(after, view) ? replica.after(after.revision(), Long.MAX_VALUE) : Optional.empty();
         missed.ifPresentOrElse(
                 commits -> mailbox.openWith(upTo(view.revision(), commits), view),
                 () -> mailbox.openWith(WatchEvent.Kind.DIFFERENCE, view));
     }
 
-    /** Whether commits lead from that place in an earlier epoch to the view, with no rollout's candidates in between. */
-    private boolean wasContinued(Start.After after, NamespaceView view) {
+    /** Whether commits lead from that position to the view, with no rollout's candidates in between. */
+    private boolean leadsTo(Start.After after, NamespaceView view) {
         return after.revision() >= view.lastRolloutEnd()
-                && Continuations.ends(replica.state()).stream()
-                        .anyMatch(end -> end.epoch().counter() == after.epoch() && after.revision() <= end.revision());
+                && new Timeline(replica.state()).locateListener(after.epoch(), after.revision())
+                        == Timeline.Place.REACHED;
     }
 
     /** One that came between the look at the state and the look at the commits comes by itself. */

@@ -121,7 +121,11 @@ final class WatchSubscription implements Subscription {
     /** Posts to the mailbox, unless that is closed. */
     synchronized void post(Consumer<Mailbox> posting) {
         if (mailbox != null) {
+            boolean wasHeldBack = mailbox.isHeldBack();
             posting.accept(mailbox);
+            if (wasHeldBack && isIdle()) {
+                release(Long.MAX_VALUE);
+            }
         }
         dispatch();
     }

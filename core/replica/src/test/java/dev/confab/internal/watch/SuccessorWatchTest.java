@@ -10,6 +10,7 @@ import dev.confab.internal.replica.ReplicaLimits;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.codec.Canonical;
 import dev.confab.testing.CommitHistory;
 import dev.confab.watch.Watch;
@@ -27,6 +28,7 @@ final class SuccessorWatchTest {
 
     private final CommitHistory old = CommitHistory.founded().grow(9);
     private final CommitHistory successor = old.successor(2);
+    private final long successorEpoch = new Timeline(successor.state()).listenerEpoch();
     private final Replica replica = new Replica(PeerId.of("n"), State.EMPTY, ReplicaLimits.DEFAULT);
     private final ManualExecutor executor = new ManualExecutor();
     private final WatchHub hub = WatchHub.over(replica, replica, executor, () -> 0, 3);
@@ -54,29 +56,73 @@ final class SuccessorWatchTest {
     }
 
     @Test
+    void shouldReplayTheCommitsAfterOneOfItsOwnEvents() {
+        replica.jump(successor.state());
+        List<WatchEvent> events = new ArrayList<>();
+        hub.listen(SHOP, Watch.namespace(), events::add);
+        put("a");
+        put("b");
+
+        listen(Watch.namespace().after(events.get(0).epoch(), events.get(0).revision()));
+
+        assertThat(heard).containsExactly("[b]");
+    }
+
+    @Test
+    void shouldTellThePresentValuesOfTheOldClusterToAListenerOfTheSuccessor() {
+        replica.jump(old.stateAt(3));
+
+        listen(Watch.namespace().after(successorEpoch, 3));
+        confirmView();
+
+        assertThat(heard).containsExactly("all of [key-1, key-2]");
+    }
+
+    @Test
+    void shouldTellTheDifferenceIfAClientReturnsToALowerEpoch() {
+        replica.jump(CommitHistory.founded(new Epoch(50, 1)).state());
+        listen(Watch.namespace());
+
+        replica.replace(old.stateAt(2));
+        executor.runAll();
+
+        assertThat(heard).containsExactly("[key-1]");
+    }
+
+    @Test
+    void shouldEndAWaitWhenAnEmptyNodeReachesThePosition() {
+        listen(Watch.namespace().after(1, 10));
+        List<CompletableFuture<Void>> waits = new ArrayList<>();
+        hub.toldUpTo(10, (listener, told) -> waits.add(told));
+
+        replica.jump(old.state());
+
+        assertThat(waits.get(0)).isCompleted();
+    }
+
+    @Test
     void shouldTellThePresentValuesIfTheListenerResumedOnAnEmptyNode() {
         listen(Watch.namespace().after(1, 4));
 
         replica.jump(successor.state());
+        executor.runAll();
         put("a");
-        put("b");
-        confirmView();
-        put("c");
 
-        assertThat(heard).containsExactly("all of [a, b, key-1]", "[c]");
+        assertThat(heard).containsExactly("all of [key-1]", "[a]");
     }
 
     @Test
     void shouldTellNothingOlderThanThePositionWhileTheNodeLags() {
         replica.jump(successor.state());
 
-        listen(Watch.namespace().after(1, 5));
+        listen(Watch.namespace().after(successorEpoch, 5));
         put("a");
         checks.runOneOf(new Random(1));
         put("b");
         confirmView();
+        put("c");
 
-        assertThat(heard).containsExactly("all of [a, b, key-1]");
+        assertThat(heard).containsExactly("[c]");
     }
 
     @Test
@@ -93,7 +139,7 @@ final class SuccessorWatchTest {
     @Test
     void shouldWaitForAListenerThatIsHeldBackUntilTheNodeHasCaughtUp() {
         replica.jump(successor.state());
-        listen(Watch.namespace().after(1, 10));
+        listen(Watch.namespace().after(successorEpoch + 1, 10));
         put("a");
         List<CompletableFuture<Void>> waits = new ArrayList<>();
 
@@ -110,7 +156,8 @@ final class SuccessorWatchTest {
     void shouldEndTheChecksForAClosedSubscription() {
         replica.jump(successor.state());
 
-        hub.listen(SHOP, Watch.namespace().after(1, 10), event -> {}).close();
+        hub.listen(SHOP, Watch.namespace().after(successorEpoch, 10), event -> {})
+                .close();
         checks.runOneOf(new Random(1));
 
         assertThat(checks.size()).isZero();

@@ -1,6 +1,7 @@
 package dev.confab.internal.usage;
 
 import dev.confab.gossip.membership.MemberState;
+import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.concurrent.SerialExecutor;
@@ -10,6 +11,7 @@ import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.state.Change;
+import dev.confab.internal.state.Timeline;
 import dev.confab.rollout.Adoption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,8 +48,13 @@ public final class AdoptionSurvey {
         this.survey = applications.nodes();
         this.applications = applications;
         survey.answer(SUBJECT, question -> {
-            long epoch = question.readVarLong();
+            long counter = question.readVarLong();
             long revision = question.readVarLong();
+            // 1.0.0 sends no id.
+            long id = question.remaining() > 0
+                    ? question.readLong()
+                    : context.replica().state().head().epoch().id();
+            Epoch epoch = new Epoch(counter, id);
             return CompletableFuture.supplyAsync(
                             () -> shows(epoch, revision) && reads.beans().isStarted() && hasTold.test(revision),
                             context.threads().loop())
@@ -60,9 +67,8 @@ public final class AdoptionSurvey {
         });
     }
 
-    private boolean shows(long epoch, long revision) {
-        Head head = reads.stableState().head();
-        return head.epoch().counter() == epoch && head.revision() >= revision;
+    private boolean shows(Epoch epoch, long revision) {
+        return new Timeline(reads.stableState()).locate(epoch, revision) == Timeline.Place.REACHED;
     }
 
     private String rejection(long revision) {
@@ -95,6 +101,7 @@ public final class AdoptionSurvey {
         private final SortedMap<String, String> rejecting = new TreeMap<>();
         private final CompletableFuture<Adoption> done = new CompletableFuture<>();
         private final long beginNanos = applications.nanoTime();
+        private Head seen = context.replica().state().head();
         private ClientAdoption ofClients;
 
         Wait(long revision, double share, Predicate<KnownClient> isWanted) {
@@ -109,10 +116,15 @@ public final class AdoptionSurvey {
 
         @SuppressWarnings("FutureReturnValueIgnored") // a survey does not fail
         void ask(Duration pause) {
-            long epoch = context.replica().state().head().epoch().counter();
+            if (hasHistoryEnded()) {
+                finish();
+                return;
+            }
+            seen = context.replica().state().head();
             byte[] question = WireWriter.create()
-                    .writeVarLong(epoch)
+                    .writeVarLong(seen.epoch().counter())
                     .writeVarLong(revision)
+                    .writeLong(seen.epoch().id())
                     .toBytes();
             // A load balancer may have sent the missing report to a node that had none when it answered.
             boolean asksAll = ofClients.expectsReports() && pause.equals(PAUSE_MAX);
@@ -178,6 +190,11 @@ public final class AdoptionSurvey {
             }
         }
 
+        /** After a restore or a recovery, the revision may stand for another commit. */
+        private boolean hasHistoryEnded() {
+            return !new Timeline(context.replica().state()).locate(seen).isInHistory();
+        }
+
         private boolean hasLeft(PeerId node) {
             MemberView view = context.gossip().members().get(node);
             return view != null && view.member().state() == MemberState.LEFT;
@@ -189,7 +206,7 @@ public final class AdoptionSurvey {
 
         void finish() {
             Adoption byClients = ofClients.result(share);
-            boolean isReached = isReached() && byClients.isReached();
+            boolean isReached = isReached() && byClients.isReached() && !hasHistoryEnded();
             done.complete(new Adoption(
                     revision, isReached, applied, rejecting, awaited(true), awaited(false), Optional.of(byClients)));
         }

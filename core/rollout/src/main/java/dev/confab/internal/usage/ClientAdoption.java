@@ -5,7 +5,7 @@ import dev.confab.internal.state.Change;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
-import dev.confab.internal.state.Tokens;
+import dev.confab.internal.state.Timeline;
 import dev.confab.model.Token;
 import dev.confab.rollout.Adoption;
 import java.time.Duration;
@@ -30,7 +30,6 @@ final class ClientAdoption {
 
     private final long revision;
     private final State state;
-    private final Token position;
     private final Map<String, Set<String>> changedKeys = new HashMap<>(); // uniform; empty if the commit is unknown
     private final List<String> applied = new ArrayList<>();
     private final SortedMap<String, String> rejecting = new TreeMap<>();
@@ -41,7 +40,6 @@ final class ClientAdoption {
     ClientAdoption(Replica replica, long revision, Clients found) {
         this.revision = revision;
         this.state = replica.state();
-        this.position = Tokens.of(state);
         if (!found.all().isEmpty()) {
             replica.commit(revision)
                     .ifPresent(recent -> recent.commit().changes().forEach(this::addChange));
@@ -83,10 +81,9 @@ final class ClientAdoption {
     }
 
     private boolean includes(Token reached) {
-        return reached.cluster() == position.cluster()
-                && reached.epochCounter() == position.epochCounter()
-                && reached.epochMark() == position.epochMark()
-                && reached.revision() >= revision;
+        return new Timeline(state).locate(reached).isInHistory()
+                && reached.revision() >= revision
+                && state.revision() > 0;
     }
 
     /** A client stays ahead of a cluster that runs on an older copy of its disks. Its revisions are then other commits. */

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaLimits;
-import dev.confab.internal.state.State;
 import dev.confab.internal.state.Tokens;
 import dev.confab.model.Token;
 import dev.confab.rollout.Adoption;
+import dev.confab.testing.CommitHistory;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +20,8 @@ final class ClientAdoptionTest {
 
     private static final long REVISION = 5;
 
-    private final Replica replica = new Replica(PeerId.of("asker"), State.EMPTY, ReplicaLimits.DEFAULT);
+    private final Replica replica =
+            new Replica(PeerId.of("asker"), CommitHistory.founded().state(), ReplicaLimits.DEFAULT);
     private final Token own = Tokens.of(replica.state());
     private final Token later = new Token(own.cluster(), own.epochCounter(), own.epochMark(), REVISION + 1);
 

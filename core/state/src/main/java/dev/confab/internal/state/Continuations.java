@@ -20,6 +20,9 @@ public final class Continuations {
     /** How many are remembered. A copy from before the oldest one is not replaced. */
     static final int KEPT_MAX = 1_000;
 
+    /** The key of an epoch is shorter. */
+    private static final int CLUSTER_ID_LENGTH = 36;
+
     private Continuations() {}
 
     /** The changes of the first commit of that epoch. */
@@ -50,11 +53,9 @@ public final class Continuations {
         return ids(other).anyMatch(ids::contains);
     }
 
-    /** Whether the state's cluster was founded from a backup. Such a cluster reuses the old one's epoch counters and revisions. */
-    public static boolean isFoundedFromBackup(State state) {
-        // The entry of an epoch holds a head, and that of an old cluster only a revision.
-        return state.namespace(SystemNamespaces.CONTINUATIONS).toMap().values().stream()
-                .anyMatch(value -> HeadText.parse(value).isEmpty());
+    static boolean isFoundedFromBackup(State state) {
+        Namespace known = state.namespace(SystemNamespaces.CONTINUATIONS);
+        return known.size() > 0 && known.keys().stream().anyMatch(key -> key.length() == CLUSTER_ID_LENGTH);
     }
 
     /** The ids of the state's cluster, and of the clusters and epochs before it. No unrelated cluster has one of them. */
@@ -93,25 +94,5 @@ public final class Continuations {
                         state.namespace(SystemNamespaces.CONTINUATIONS).value(epoch.toString()))
                 .flatMap(HeadText::parse)
                 .filter(end -> end.epoch().compareTo(epoch) < 0);
-    }
-
-    /** Whether that revision of an earlier epoch is in the state's history. */
-    public static boolean includes(State state, Epoch epoch, long revision) {
-        return ends(state).stream().anyMatch(end -> end.epoch().equals(epoch) && revision <= end.revision());
-    }
-
-    /** Whether the state has all of a copy at that revision, or an operator has given up the rest by a recovery or a restore. */
-    public static boolean mayReplace(State state, Epoch epoch, long revision) {
-        if (revision == 0 || epoch.equals(state.head().epoch())) {
-            return revision <= state.revision();
-        }
-        List<Head> ends = ends(state);
-        Epoch byOperator = (ends.isEmpty() ? state.head() : ends.get(ends.size() - 1)).epoch();
-        return includes(state, epoch, revision) || (ends.size() < KEPT_MAX && epoch.compareTo(byOperator) < 0);
-    }
-
-    /** As {@link #mayReplace(State, Epoch, long)}. */
-    public static boolean mayReplace(State state, Head copy) {
-        return mayReplace(state, copy.epoch(), copy.revision());
     }
 }

@@ -53,7 +53,8 @@ final class ContinuationsTest {
         }
 
         for (State state : states) {
-            assertThat(pasts.keySet().stream().filter(head -> Continuations.mayReplace(state, head)))
+            assertThat(pasts.keySet().stream()
+                            .filter(head -> new Timeline(state).locate(head).isReplaceable()))
                     .hasSameElementsAs(pasts.get(state.head()));
         }
     }
@@ -62,9 +63,11 @@ final class ContinuationsTest {
     void shouldStillReplaceWhatAnOperatorGaveUp() {
         State recovered = begin(founded, 1, false).machine.state();
 
-        assertThat(Continuations.mayReplace(continued(recovered, 2), Client.EPOCH, 99))
+        assertThat(new Timeline(continued(recovered, 2))
+                        .locate(Client.EPOCH, 99)
+                        .isReplaceable())
                 .isTrue();
-        assertThat(Continuations.mayReplace(continued(founded, 2), Client.EPOCH, 99))
+        assertThat(new Timeline(continued(founded, 2)).locate(Client.EPOCH, 99).isReplaceable())
                 .isFalse();
     }
 
@@ -78,8 +81,9 @@ final class ContinuationsTest {
         }
 
         assertThat(state.namespace(SystemNamespaces.CONTINUATIONS).size()).isEqualTo(Continuations.KEPT_MAX);
-        assertThat(Continuations.mayReplace(state, new Epoch(2, 2), 2)).isTrue();
-        assertThat(Continuations.mayReplace(state, founded.head())).isFalse();
+        assertThat(new Timeline(state).locate(new Epoch(2, 2), 2).isReplaceable())
+                .isTrue();
+        assertThat(new Timeline(state).locate(founded.head()).isReplaceable()).isFalse();
     }
 
     @Test

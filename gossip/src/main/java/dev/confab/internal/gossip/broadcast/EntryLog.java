@@ -50,6 +50,11 @@ public interface EntryLog {
     /** Whether that head is known to be of an epoch that neither replaces this log nor is replaced by it. */
     boolean isRival(Head other);
 
+    /** Whether the log would take what leads to that head from a peer. If not, no peer is asked for it, and its entries count as known. */
+    default boolean accepts(Head offered) {
+        return true;
+    }
+
     /** The present state. Costly, unless the log keeps it; asked for once per peer that needs it and head. */
     EntrySnapshot snapshot();
 

@@ -48,7 +48,7 @@ final class PeerHeads {
             clashing.remove(peer);
         }
         Claim before = claims.remove(peer);
-        if (ours.isBehind(head)) {
+        if (ours.isBehind(head) && log.accepts(head)) {
             boolean isKnownAhead = before != null && ours.isBehind(before.head());
             long askable =
                     isKnownAhead && before.askableNanos() - askableNanos < 0 ? before.askableNanos() : askableNanos;

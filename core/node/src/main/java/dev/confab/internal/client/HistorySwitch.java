@@ -1,0 +1,145 @@
+package dev.confab.internal.client;
+
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.client.RequestFailure.Kind;
+import dev.confab.internal.state.State;
+import dev.confab.internal.text.Log;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides when a client changes to another history with the same past. That may be its cluster after a restore, or a copy beside its living
+ * cluster, and no counter tells which. So it enters a live history only if its own is gone on all URLs, and returns to one that it has left
+ * as soon as that is live. Thread-safe.
+ */
+final class HistorySwitch {
+
+    private static final Log LOG = Log.of(HistorySwitch.class);
+
+    private final PeerId client;
+    private final List<URI> urls;
+    private final Duration liveWithin;
+
+    /** The latest failure of each URL since a fetch last succeeded. */
+    private final Map<URI, Failure> failures = new HashMap<>();
+
+    private final Set<URI> warnedOf = new HashSet<>();
+    private LeftHistories left;
+
+    /**
+     * @param sinceNanos since when the URL fails in this way
+     * @param isGone whether that shows that it does not serve the client's history
+     */
+    private record Failure(Kind kind, long sinceNanos, boolean isGone) {}
+
+    /** What a client knows of its own history. */
+    enum Own {
+        /** A node has confirmed it within {@code live-within}. */
+        LIVE,
+        SILENT,
+        /** The client started without values, and has only those of a stale node. */
+        UNCHOSEN
+    }
+
+    HistorySwitch(PeerId client, List<URI> urls, Duration liveWithin, LeftHistories left) {
+        this.client = client;
+        this.urls = urls;
+        this.liveWithin = liveWithin;
+        this.left = left;
+    }
+
+    synchronized LeftHistories left() {
+        return left;
+    }
+
+    synchronized void onFetched() {
+        failures.clear();
+    }
+
+    /** A failure from the time when the view was still live does not count: the node may be back by now. */
+    synchronized void onFailed(URI url, Kind kind, Own own, long nowNanos) {
+        Failure last = failures.get(url);
+        long sinceNanos = last != null && last.kind() == kind ? last.sinceNanos() : nowNanos;
+        boolean isGone = switch (kind) {
+            case STALE -> nowNanos - sinceNanos >= liveWithin.toNanos();
+            case BUSY, DENIED -> false; // a copy would still accept a token that was revoked
+            case UNAVAILABLE, REFUSED, OTHER_HISTORY -> true;
+        };
+        failures.put(url, new Failure(kind, sinceNanos, isGone && own != Own.LIVE));
+    }
+
+    /** Whether a URL has another live history, which the client may soon enter. */
+    synchronized boolean hasOffer() {
+        return failures.values().stream().anyMatch(failure -> failure.kind() == Kind.OTHER_HISTORY);
+    }
+
+    /** A URL whose history the client will enter at its next request there. */
+    synchronized Optional<URI> openOffer() {
+        return failures.entrySet().stream()
+                .filter(each -> each.getValue().kind() == Kind.OTHER_HISTORY)
+                .map(Map.Entry::getKey)
+                .filter(url -> notGone(url).isEmpty())
+                .findFirst();
+    }
+
+    /**
+     * Notes that the client changes to that live state now.
+     *
+     * @throws RequestFailure if it must not
+     */
+    synchronized void enter(URI url, State present, State next, Own own) throws RequestFailure {
+        if (left.isReturn(present, next)) {
+            LOG.warn(
+                    "[{}] returns from {} to {} at {}: the history that it had left is live again; check that no URL leads to a copy",
+                    client,
+                    present.head(),
+                    next.head(),
+                    url);
+        } else {
+            requireGone(url, next, own);
+            left = left.with(present);
+            LOG.warn(
+                    "[{}] switches from {} to {} at {}: no URL serves its history, and that one began from a restore, a recovery"
+                            + " or a backup; check for writes that are lost",
+                    client,
+                    present.head(),
+                    next.head(),
+                    url);
+        }
+        warnedOf.clear();
+    }
+
+    private void requireGone(URI url, State next, Own own) throws RequestFailure {
+        List<URI> notGone = notGone(url);
+        if (own == Own.UNCHOSEN || (own == Own.SILENT && notGone.isEmpty())) {
+            return;
+        }
+        String text = url + " leads to another history with the same past, at " + next.head()
+                + "; this client switches to it once its own has been gone on all URLs for live-within";
+        if (own == Own.LIVE && warnedOf.add(url)) {
+            LOG.warn("[{}] {}. If that is a copy, remove the URL", client, text);
+        }
+        boolean isDenied = notGone.stream()
+                .map(failures::get)
+                .anyMatch(failure -> failure != null && failure.kind() == Kind.DENIED);
+        throw new RequestFailure(
+                Kind.OTHER_HISTORY,
+                text
+                        + (isDenied
+                                ? ". A live node that denies the token may still have it: mend the token, or remove that URL"
+                                : ""));
+    }
+
+    private List<URI> notGone(URI except) {
+        return urls.stream()
+                .filter(url -> !url.equals(except))
+                .filter(url -> !failures.containsKey(url) || !failures.get(url).isGone())
+                .toList();
+    }
+}
