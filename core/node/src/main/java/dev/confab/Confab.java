@@ -218,9 +218,9 @@ public final class Confab implements AutoCloseable {
 
     /**
      * Puts a {@linkplain #backup backup} into the data directory of a node that was in no cluster yet. When that node is started next
-     * it begins a new epoch as the only voter, with the revision after the last one in the backup; others join it. So who saw the old
-     * cluster never goes back: what it held above the backup belongs to an epoch that is over. Restore on one node only, and not
-     * beside the old cluster: two histories are never merged. Blocks on the disk.
+     * it begins a new epoch as the only voter, with the revision after the last one in the backup; others join it. Running followers and clients
+     * take the restored values. Stop the old voters first, and restore on one node only: two histories are never merged. Blocks on the disk,
+     * and for up to 2 s more.
      *
      * @return what was restored
      * @throws IllegalStateException where the backup is missing, damaged or of a newer format, where the options name no data

@@ -76,6 +76,38 @@ final class RestoredHistoryTest {
     }
 
     @Test
+    void shouldKeepTheBackupIfARecoveryLooksAtItsDirectory() {
+        voter.close();
+        Confab.restore(voter("second").build(), backup);
+
+        assertThatThrownBy(() ->
+                        Confab.recover(voter("second").build(), Recovery.look().survey(Duration.ofSeconds(2))))
+                .isInstanceOf(IllegalStateException.class);
+
+        assertThat(start(voter("second")).map("app").get("a")).contains("saved");
+    }
+
+    @Test
+    void shouldSayThatAnEarlierRestoreHasLostToALaterOne() {
+        Confab.restore(voter("earlier").build(), backup);
+        restore("later", 0);
+        put("later");
+        voter.close();
+
+        Confab earlier = start(voter("earlier"));
+
+        await().until(() -> earlier.status().problem().orElse("").contains("--above"));
+    }
+
+    @Test
+    void shouldAskForAboveAgainWhileTheCounterIsAheadOfTheClock() {
+        Restored restored =
+                Confab.restore(voter("second").build(), backup.toString(), NewerBackups.REFUSE, WRONG_CLOCK);
+
+        assertThat(restored.describe()).endsWith("--above " + restored.epoch());
+    }
+
+    @Test
     void shouldNumberTwoRestoresInARowApart() {
         Restored one = Confab.restore(voter("second").build(), backup);
         Restored other = Confab.restore(voter("third").build(), backup);

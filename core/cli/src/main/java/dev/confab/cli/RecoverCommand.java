@@ -175,7 +175,7 @@ final class RecoverCommand extends ProgramCommand {
                 "permissionChanges",
                 recovered.permissionChanges(),
                 "schedules",
-                RestoreCommand.json(recovered.schedules()),
+                RestoreCommand.schedulesJson(recovered.schedules()),
                 "description",
                 recovered.describe());
     }

@@ -46,7 +46,7 @@ final class RestoreCommand extends ProgramCommand {
     @Option(
             names = "--above",
             paramLabel = "EPOCH",
-            description = "Begin an epoch with a higher counter than this one, which a wrong clock has made.")
+            description = "Begin an epoch above this counter. Needed only if a wrong clock numbered an earlier epoch.")
     private long above;
 
     @Mixin
@@ -90,14 +90,14 @@ final class RestoreCommand extends ProgramCommand {
                                 "asOf",
                                 restored.asOf().toString()))
                 .with(describeBounds(bounds), Json.object("historyBounds", bounds))
-                .with("", Json.object("schedules", json(restored.schedules())))
+                .with("", Json.object("schedules", schedulesJson(restored.schedules())))
                 .with(
                         "next: " + node.nextStep() + ". Give it the cluster name " + cluster
-                                + ", and start the others with empty directories\n",
+                                + ", and start the other voters with empty directories\n",
                         Json.object()));
     }
 
-    static List<Object> json(List<Pending.Scheduled> schedules) {
+    static List<Object> schedulesJson(List<Pending.Scheduled> schedules) {
         return schedules.stream()
                 .<Object>map(each -> Json.object("id", each.id(), "due", each.due(), "changes", each.changes()))
                 .toList();

@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The counter of the epoch that a restore or a recovery begins. An earlier one from the same copy may have left no trace that this one can
- * read, so the counter is at least the seconds since 2026. Immutable.
+ * The counter of the epoch that a restore or a recovery begins. An earlier restore of the same copy may have left no record,
+ * so the counter is at least the seconds since 2026. Immutable.
  *
- * @param clock what the clock alone gives; 0 if it is far off
+ * @param clockValue what the clock alone gives; 0 if it is far off
  */
-public record EpochCounter(long value, long clock) {
+public record EpochCounter(long value, long clockValue) {
 
     /** Positions have 32 bits for it. The rest is left for continuations. */
     public static final long MAX = 4_000_000_000L;
@@ -19,8 +19,8 @@ public record EpochCounter(long value, long clock) {
     /** @throws IllegalStateException if no higher counter is left */
     public static EpochCounter above(long highest, Instant now) {
         if (highest >= MAX) {
-            throw new IllegalStateException("nothing was done: a new epoch can be above " + (MAX - 1)
-                    + " at most, but must be above " + highest
+            throw new IllegalStateException("nothing was done: the new epoch must be above " + highest
+                    + ", but the highest possible counter is " + MAX
                     + "; check that number, or export the values and import them into a new cluster");
         }
         return new EpochCounter(Math.max(highest + 1, clockAt(now)), clockAt(now));
@@ -32,8 +32,20 @@ public record EpochCounter(long value, long clock) {
     }
 
     /** Whether the next restore from the same copy would get the same counter. */
-    public boolean isAheadOfClock() {
-        return value > clock + 1;
+    boolean isAheadOfClock() {
+        return value > clockValue + 1;
+    }
+
+    /** A sentence to be appended to another; empty if the clock has numbered the epoch. */
+    public String describe() {
+        return isAheadOfClock()
+                ? ". The epoch's counter is ahead of this machine's clock, so give a further restore --above " + value
+                : "";
+    }
+
+    /** Whether a right clock can have given that counter between those two times. */
+    public static boolean isFromBetween(long counter, Instant from, Instant to) {
+        return counter > clockAt(from) && counter <= clockAt(to) + 1;
     }
 
     /** Blocks until the clock gives a higher counter, for two seconds at most. */

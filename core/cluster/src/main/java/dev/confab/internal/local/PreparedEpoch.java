@@ -30,7 +30,7 @@ public record PreparedEpoch(long counter, boolean wasStarted) {
                 : NONE;
     }
 
-    /** Whether a node at its own head takes what a peer has. One that has lost its copy since the first commit needs the new epoch from peers. */
+    /** Whether the node accepts a peer's head. Before the epoch's first commit it accepts none; after a restart it accepts the new epoch, since it may have lost its copy. */
     public boolean accepts(Head own, Head offered) {
         return own.epoch().counter() >= counter
                 || (wasStarted && offered.epoch().counter() >= counter);

@@ -78,7 +78,7 @@ public record ReplicaLog(Replica replica, ClusterBinding clusterBinding, Prepare
 
     @Override
     public boolean includes(Head earlier) {
-        return new Timeline(replica.state()).locate(earlier) == Timeline.Place.REACHED;
+        return new Timeline(replica.state()).locate(earlier).isReached();
     }
 
     @Override

@@ -18,9 +18,11 @@ import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.state.ClusterSettings;
 import dev.confab.internal.state.Continuations;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.ReleasedText;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +48,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
     private final ReleaseCheck releaseCheck;
     private final BlockedVoter blockedVoter;
     private final PreparedEpoch prepared;
+    private final Instant started;
     private boolean wasOutdated;
     private volatile @Nullable String notice;
     private volatile Supplier<Optional<String>> shortage = Optional::empty;
@@ -60,6 +63,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         this.founding = new FoundingExecutor(context, own, this::startVoting);
         this.releaseCheck = new ReleaseCheck(context.replica(), context.peerProgress());
         this.blockedVoter = new BlockedVoter(context.options().node(), this::askWhoVotes);
+        this.started = context.clock().instant();
         this.prepared = PreparedEpoch.in(context.directory());
         DataDirectory directory = context.directory();
         if (directory != null && directory.failure().isPresent()) {
@@ -375,12 +379,11 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         }
         String what = "this node voted in an earlier epoch, and the cluster was recovered into epoch " + epoch()
                 + " elsewhere, so it follows without a vote; what it agreed on before is kept in " + directory.path();
-        if (!prepared.wasStarted()
-                && epoch() > EpochCounter.clockAt(context.clock().instant()) + 1) {
+        if (isOutranked()) {
             say("this node began epoch " + voted + " with a restore or a recovery, but other nodes have epoch "
                     + epoch()
-                    + ", which is ahead of its clock, so it has their values and no vote; check the clocks, and restore"
-                    + " into an empty directory with --above " + epoch());
+                    + ", so it has their values and no vote; check the clocks, and restore into an empty directory"
+                    + " with --above " + epoch());
         } else if (context.options().isReplaceable()
                 && Continuations.isAutomatic(context.replica().state())) {
             log.info(
@@ -392,6 +395,14 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         } else {
             say(what + ": compare it where writes are missed, then " + renewal());
         }
+    }
+
+    /** Whether the epoch that this run was to begin has lost to one that is neither its continuation nor an operator's later step. */
+    private boolean isOutranked() {
+        long rival = new Timeline(context.replica().state()).firstEpoch().counter();
+        return !prepared.wasStarted()
+                && rival != prepared.counter()
+                && !EpochCounter.isFromBetween(rival, started, context.clock().instant());
     }
 
     /** How an operator gives this node a new identity. Nobody can empty the directory of a running pod. */

@@ -70,7 +70,7 @@ public final class BackupFloor {
         }
         return new Timeline(own)
                         .locate(found.lineage().epoch(), found.backup().revision())
-                        .isReplaceable()
+                        .isReachedOrReplaced()
                 ? Optional.empty()
                 : Optional.of(describe(found, own) + "; if the voters are gone for good, run confab recover --backups "
                         + directory);

@@ -190,7 +190,7 @@ final class BackupWriter {
     private static boolean succeeds(State state, Lineage owner, Listing listing) {
         long revision = listing.newest().map(StoredBackup::revision).orElse(1L);
         return Lineage.of(state).succeeds(owner)
-                && new Timeline(state).locate(owner.epoch(), revision).isReplaceable();
+                && new Timeline(state).locate(owner.epoch(), revision).isReachedOrReplaced();
     }
 
     /** Needs no {@link Claim}: this cluster takes writes already. */

@@ -139,7 +139,7 @@ public final class Continuation implements Steppable {
                         .orElseGet(() ->
                                 reading.heartbeat().orElseThrow().lineage().epoch()),
                 last.get());
-        if (!new Timeline(state).locate(replica.state().head()).isReplaceable()) {
+        if (!new Timeline(state).locate(replica.state().head()).isReachedOrReplaced()) {
             return Optional.empty(); // the directory is stale, or another cluster's
         }
         Optional<String> objection = reading.isClaimed()
@@ -205,7 +205,7 @@ public final class Continuation implements Steppable {
     private void advance(Attempt begun) throws IOException {
         Backup backup = begun.loaded().backup();
         boolean isOvertaken =
-                !new Timeline(backup.state()).locate(replica.state().head()).isReplaceable();
+                !new Timeline(backup.state()).locate(replica.state().head()).isReachedOrReplaced();
         try {
             begun.claim().step();
         } finally {

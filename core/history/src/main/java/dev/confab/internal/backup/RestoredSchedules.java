@@ -43,9 +43,9 @@ public record RestoredSchedules(List<Pending.Scheduled> all, Instant now) {
                 + changes.stream().limit(CHANGES_MAX).collect(Collectors.joining(", "))
                 + (changes.size() > CHANGES_MAX ? " and " + (changes.size() - CHANGES_MAX) + " more)" : ")");
         return isOverdue(schedule)
-                ? name + " is overdue since " + schedule.due()
-                        + " and takes effect as soon as the epoch begins; undo it if it had been cancelled or overwritten"
-                : name + " comes back and is due at " + schedule.due() + "; cancel it if it had been cancelled";
+                ? name + " is overdue: it was due at " + schedule.due()
+                        + ", and takes effect as soon as the epoch begins; undo it if it had been cancelled or overwritten"
+                : name + " comes back and is due at " + schedule.due() + "; cancel it again if you had cancelled it";
     }
 
     private boolean isOverdue(Pending schedule) {

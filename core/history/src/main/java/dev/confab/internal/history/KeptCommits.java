@@ -107,7 +107,8 @@ final class KeptCommits {
                     part.last().revision(), stretches.get(stretches.size() - 1).after());
             Epoch epoch = part.last().epoch();
             if (after < upTo
-                    && (epochs.contains(epoch) || new Timeline(latest).locate(epoch, upTo) == Timeline.Place.REACHED)) {
+                    && (epochs.contains(epoch)
+                            || new Timeline(latest).locate(epoch, upTo).isReached())) {
                 stretches.add(new Stretch(part.index(), after, upTo));
                 epochs.add(part.index().firstEpoch());
             }

@@ -146,6 +146,8 @@ final class HistoriesModelTest {
     private void begin(HistorySite site, Beginning how, Backup backup) throws IOException {
         steps.add(
                 how + " of " + histories.get(backup.head().epoch()) + " at " + site.name + " as h" + histories.size());
+        Map<Copy, Subscription> early = new HashMap<>();
+        site.onLaunch = launched -> early.putAll(resumeAll(launched));
         Head named = switch (how) {
             case RESTORE -> site.restore(backup.folder());
             case RECOVERY -> site.recover(backup.folder());
@@ -161,6 +163,7 @@ final class HistoriesModelTest {
                 .getValue();
         site.voter.confab.sync().join();
         assertThat(site.voter.confab.map(PROD).toMap()).as("the first values").isEqualTo(values);
+        awaitValues(early, values, site.voter);
         onBegun(site, values);
     }
 
@@ -266,7 +269,7 @@ final class HistoriesModelTest {
         expected.ifPresent(history -> {
             positions.add(reader.copy.position);
             checkTokens(reader, history);
-            checkResumedListeners(reader, history);
+            awaitValues(resumeAll(reader.confab), history.values(), reader);
         });
     }
 
@@ -330,20 +333,21 @@ final class HistoriesModelTest {
         }
     }
 
-    private void checkResumedListeners(HistoryReader reader, History own) {
+    private Map<Copy, Subscription> resumeAll(Confab confab) {
         Map<Copy, Subscription> resumed = new HashMap<>();
         positions.stream().distinct().forEach(position -> {
             Copy copy = new Copy(position);
             resumed.put(
                     copy,
-                    reader.confab
-                            .map(PROD)
-                            .listen(Watch.namespace().after(position.epoch(), position.revision()), copy));
+                    confab.map(PROD).listen(Watch.namespace().after(position.epoch(), position.revision()), copy));
         });
+        return resumed;
+    }
+
+    private static void awaitValues(Map<Copy, Subscription> resumed, Map<String, String> values, HistoryReader reader) {
         await().untilAsserted(() -> assertThat(resumed.keySet())
                 .as("resumed listeners of %s", reader)
-                .extracting(copy -> copy.position.values())
-                .containsOnly(own.values()));
+                .allSatisfy(copy -> assertThat(copy.position.values()).isEqualTo(values)));
         resumed.values().forEach(Subscription::close);
     }
 

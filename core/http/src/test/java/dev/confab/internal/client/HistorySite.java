@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A voter and a follower of {@link HistoriesModelTest}, each behind a fixed URL. The nodes of two sites never meet. */
@@ -24,6 +25,9 @@ final class HistorySite implements AutoCloseable {
     final String name;
     HistoryReader voter;
     HistoryReader follower;
+
+    /** Gets a restored or recovered voter as early as an application would, so mostly before its first commit. */
+    Consumer<Confab> onLaunch = launched -> {};
 
     private final Path home;
     private final SingleVoter cluster;
@@ -101,7 +105,9 @@ final class HistorySite implements AutoCloseable {
     }
 
     private void startBesideFollower() {
-        voter = new HistoryReader(name + "-voter", cluster.start(besideFollower()));
+        Confab launched = cluster.launch(besideFollower());
+        onLaunch.accept(launched);
+        voter = new HistoryReader(name + "-voter", launched.awaitReady(PATIENCE));
         voter.confab.awaitLive(PATIENCE);
     }
 

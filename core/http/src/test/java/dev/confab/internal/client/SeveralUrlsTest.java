@@ -96,7 +96,7 @@ final class SeveralUrlsTest {
 
         Files.writeString(own.acceptedToken, "o".repeat(32));
 
-        await().until(() -> client.status().problem().orElse("").contains("mend the token"));
+        await().until(() -> client.status().problem().orElse("").contains("correct the token"));
         assertThat(client.map(ORDERS).get("size")).contains("2");
     }
 

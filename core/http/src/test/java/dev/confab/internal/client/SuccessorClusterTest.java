@@ -8,6 +8,8 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.ClientOptions;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.fixtures.FreePorts;
+import dev.confab.gossip.wire.Address;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
@@ -254,6 +256,41 @@ final class SuccessorClusterTest {
         restoreByHand(backup);
 
         await().until(() -> client.map("prod").get("a", "").equals("1"));
+    }
+
+    @Test
+    void shouldNotFollowAPodThatContinuesFromAnOlderCopyOfTheBackups() throws IOException {
+        Path backups = Files.createDirectory(home.resolve("of-pods"));
+        Path copy = Files.createDirectory(home.resolve("copy"));
+        try (Confab first = startPod("pod-1", backups)) {
+            first.map("prod").put("a", "old").join();
+        }
+        try (Stream<Path> files = Files.list(backups)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+        Confab second = startPod("pod-2", backups);
+        second.map("prod").put("a", "new").join();
+        Confab client = cluster.start(impatientClient());
+        second.close();
+
+        startPod("pod-3", copy);
+
+        await().during(Duration.ofSeconds(3)).until(() -> problem(client).contains("lack commits of this client"));
+        assertThat(client.map("prod").get("a")).contains("new");
+    }
+
+    private Confab startPod(String name, Path backups) {
+        String address = FreePorts.address();
+        return cluster.start(ConfabOptions.builder()
+                .node(name)
+                .listen(address)
+                .discovery(() -> List.of(Address.parse(address)))
+                .founders(1)
+                .dataDirectory(home.resolve(name))
+                .backups(backups)
+                .httpApi(cluster.api(cluster.address)));
     }
 
     @Test

@@ -87,8 +87,8 @@ public final class Client extends Instance {
         this.fetcher = new Fetcher(upstreams, settings, options, local, threads, file, AgeClock.system());
         this.poller = new Poller(fetcher, threads, options.liveWithin(), new SplittableRandom(), this::afterPoll);
         this.extraFetches = new ExtraFetches(fetcher, threads, this::afterExtraFetch);
-        this.returnProbes =
-                new ReturnProbes(upstreams, settings, options, local.replica(), fetcher.histories(), threads, () -> {
+        this.returnProbes = new ReturnProbes(
+                upstreams, settings, options, local.replica(), fetcher.historySwitch(), threads, () -> {
                     var unused = extraFetches.fetch(Duration.ZERO);
                 });
         boolean takesPart = settings.rollouts() == ClientSettings.Rollouts.CANDIDATES;

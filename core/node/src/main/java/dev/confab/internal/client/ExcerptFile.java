@@ -72,12 +72,13 @@ final class ExcerptFile {
     ExcerptFile(PeerId client, Path dataDirectory, ClientSettings settings, DelayedExecutor disk) {
         byte[] hash =
                 Sha256.digest().digest(String.join("\n", settings.layers()).getBytes(UTF_8));
+        String name = HexFormat.of().formatHex(hash, 0, NAME_BYTES);
         this.client = client;
         this.dataDirectory = dataDirectory;
         this.directory = dataDirectory.resolve("client");
-        this.file = directory.resolve(HexFormat.of().formatHex(hash, 0, NAME_BYTES) + ".excerpt");
-        this.note = directory.resolve(HexFormat.of().formatHex(hash, 0, NAME_BYTES) + ".url");
-        this.leftFile = directory.resolve(HexFormat.of().formatHex(hash, 0, NAME_BYTES) + ".left");
+        this.file = directory.resolve(name + ".excerpt");
+        this.note = directory.resolve(name + ".url");
+        this.leftFile = directory.resolve(name + ".left");
         this.urls = settings.urls();
         this.temporary =
                 directory.resolve(file.getFileName() + "." + Long.toHexString(new SecureRandom().nextLong()) + ".tmp");
@@ -138,9 +139,11 @@ final class ExcerptFile {
         }
     }
 
-    /** Returns true once if the note names none of the client's URLs. The caller then keeps a copy, which writes the note. */
-    boolean takeMissingNote() {
-        return !isUrlNoted.getAndSet(true);
+    /** Records that the URL leads to the cluster of that copy, unless the note names one of the client's already. Does not block. */
+    void noteUrl(Copy copy) {
+        if (!isUrlNoted.getAndSet(true)) {
+            keep(copy, When.SOON);
+        }
     }
 
     /** Returns none if they cannot be read. Blocks on the disk. */

@@ -40,7 +40,7 @@ final class Fetcher {
     private final NodeThreads threads;
     private final Optional<ExcerptFile> file;
     private final AgeClock clock;
-    private final HistorySwitch histories;
+    private final HistorySwitch historySwitch;
     private final boolean hadCopy;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile @Nullable Confirmed confirmed;
@@ -80,11 +80,11 @@ final class Fetcher {
         this.hadCopy = local.replica().state().revision() > 0;
         LeftHistories left =
                 file.filter(any -> hadCopy).map(ExcerptFile::loadLeft).orElse(LeftHistories.NONE);
-        this.histories = new HistorySwitch(options.node(), settings.urls(), liveWithin, left);
+        this.historySwitch = new HistorySwitch(options.node(), settings.urls(), liveWithin, left);
     }
 
-    HistorySwitch histories() {
-        return histories;
+    HistorySwitch historySwitch() {
+        return historySwitch;
     }
 
     /** All times of this class are by {@link AgeClock#nanos}, so an answer that comes after a sleep confirms only the time before it. */
@@ -104,15 +104,15 @@ final class Fetcher {
         try {
             boolean hasNews = hasBeenAnswered ? fetchNext(requests, waitMax) : fetchFirst(requests);
             upstreams.onFetched(upstream);
-            histories.onFetched();
+            historySwitch.onFetched();
             return hasNews;
         } catch (RequestFailure e) {
             if (e.kind() != RequestFailure.Kind.BUSY) {
                 needsWhole = true;
             }
-            histories.onFailed(upstream.url(), e.kind(), ownHistory(), clock.nanos());
+            historySwitch.onFailed(upstream.url(), e.kind(), ownHistory(), clock.nanos());
             RequestFailure ofAll = upstreams.onFetchFailed(upstream, e);
-            histories.openOffer().ifPresent(upstreams::moveTo);
+            historySwitch.urlToSwitchTo().ifPresent(upstreams::moveTo);
             throw ofAll;
         }
     }
@@ -227,9 +227,8 @@ final class Fetcher {
         } else if (!RolloutExcerpt.tagOf(next).equals(RolloutExcerpt.tagOf(own))) {
             local.replica().amend(next);
         }
-        if (file.filter(ExcerptFile::takeMissingNote).isPresent()) {
-            keep(url, local.replica().state(), ExcerptFile.When.SOON);
-        }
+        file.ifPresent(
+                disk -> disk.noteUrl(new ExcerptFile.Copy(url, local.replica().state(), historySwitch.left())));
     }
 
     private void switchHistory(Answer answer, State own, State next) throws RequestFailure {
@@ -238,24 +237,28 @@ final class Fetcher {
             throw RequestFailure.refused(
                     url + " leads to another cluster than the one that this client's values are from;"
                             + " correct the URL, or " + reset());
+        } else if (new Timeline(own).firstEpoch().equals(new Timeline(next).firstEpoch())) {
+            throw RequestFailure.refused(url + " leads to a cluster at " + next.head()
+                    + ", which was continued from backups that lack commits of this client at " + own.head()
+                    + "; correct the URL, or " + reset());
         } else if (!answer.isConfirmed(liveWithin)) {
             throw RequestFailure.unavailable(url + " leads to another history, at " + next.head()
                     + ", which no leader confirms; run confab status there");
         }
-        histories.enter(url, own, next, ownHistory());
+        historySwitch.enter(url, own, next, ownHistory());
         local.replica().replace(next);
         keep(url, next, ExcerptFile.When.SOON);
     }
 
-    private HistorySwitch.Own ownHistory() {
+    private HistorySwitch.OwnHistory ownHistory() {
         if (confirmed == null && !hadCopy) {
-            return HistorySwitch.Own.UNCHOSEN;
+            return HistorySwitch.OwnHistory.UNCONFIRMED;
         }
-        return liveFor().compareTo(Duration.ZERO) > 0 ? HistorySwitch.Own.LIVE : HistorySwitch.Own.SILENT;
+        return liveFor().compareTo(Duration.ZERO) > 0 ? HistorySwitch.OwnHistory.LIVE : HistorySwitch.OwnHistory.SILENT;
     }
 
     private void keep(URI url, State excerpt, ExcerptFile.When when) {
-        file.ifPresent(copy -> copy.keep(new ExcerptFile.Copy(url, excerpt, histories.left()), when));
+        file.ifPresent(copy -> copy.keep(new ExcerptFile.Copy(url, excerpt, historySwitch.left()), when));
     }
 
     private String reset() {

@@ -48,9 +48,7 @@ final class FirstState {
                 options.node(),
                 otherUrl.get(),
                 served.url());
-        if (file.takeMissingNote()) {
-            file.keep(new ExcerptFile.Copy(served.url(), served.parts(), LeftHistories.NONE), ExcerptFile.When.SOON);
-        }
+        file.noteUrl(new ExcerptFile.Copy(served.url(), served.parts(), LeftHistories.NONE));
         return served.parts();
     }
 

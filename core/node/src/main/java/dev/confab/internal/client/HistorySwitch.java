@@ -26,7 +26,7 @@ final class HistorySwitch {
     private final List<URI> urls;
     private final Duration liveWithin;
 
-    /** The latest failure of each URL since a fetch last succeeded. */
+    /** What each URL has shown of the client's history since a fetch last succeeded. */
     private final Map<URI, Failure> failures = new HashMap<>();
 
     private final Set<URI> warnedOf = new HashSet<>();
@@ -39,12 +39,12 @@ final class HistorySwitch {
     private record Failure(Kind kind, long sinceNanos, boolean isGone) {}
 
     /** What a client knows of its own history. */
-    enum Own {
+    enum OwnHistory {
         /** A node has confirmed it within {@code live-within}. */
         LIVE,
         SILENT,
         /** The client started without values, and has only those of a stale node. */
-        UNCHOSEN
+        UNCONFIRMED
     }
 
     HistorySwitch(PeerId client, List<URI> urls, Duration liveWithin, LeftHistories left) {
@@ -63,7 +63,7 @@ final class HistorySwitch {
     }
 
     /** A failure from the time when the view was still live does not count: the node may be back by now. */
-    synchronized void onFailed(URI url, Kind kind, Own own, long nowNanos) {
+    synchronized void onFailed(URI url, Kind kind, OwnHistory own, long nowNanos) {
         Failure last = failures.get(url);
         long sinceNanos = last != null && last.kind() == kind ? last.sinceNanos() : nowNanos;
         boolean isGone = switch (kind) {
@@ -71,16 +71,16 @@ final class HistorySwitch {
             case BUSY, DENIED -> false; // a copy would still accept a token that was revoked
             case UNAVAILABLE, REFUSED, OTHER_HISTORY -> true;
         };
-        failures.put(url, new Failure(kind, sinceNanos, isGone && own != Own.LIVE));
+        failures.put(url, new Failure(kind, sinceNanos, isGone && own != OwnHistory.LIVE));
     }
 
     /** Whether a URL has another live history, which the client may soon enter. */
-    synchronized boolean hasOffer() {
+    synchronized boolean hasOtherLiveHistory() {
         return failures.values().stream().anyMatch(failure -> failure.kind() == Kind.OTHER_HISTORY);
     }
 
     /** A URL whose history the client will enter at its next request there. */
-    synchronized Optional<URI> openOffer() {
+    synchronized Optional<URI> urlToSwitchTo() {
         return failures.entrySet().stream()
                 .filter(each -> each.getValue().kind() == Kind.OTHER_HISTORY)
                 .map(Map.Entry::getKey)
@@ -93,7 +93,7 @@ final class HistorySwitch {
      *
      * @throws RequestFailure if it must not
      */
-    synchronized void enter(URI url, State present, State next, Own own) throws RequestFailure {
+    synchronized void enter(URI url, State present, State next, OwnHistory own) throws RequestFailure {
         if (left.isReturn(present, next)) {
             LOG.warn(
                     "[{}] returns from {} to {} at {}: the history that it had left is live again; check that no URL leads to a copy",
@@ -115,14 +115,14 @@ final class HistorySwitch {
         warnedOf.clear();
     }
 
-    private void requireGone(URI url, State next, Own own) throws RequestFailure {
+    private void requireGone(URI url, State next, OwnHistory own) throws RequestFailure {
         List<URI> notGone = notGone(url);
-        if (own == Own.UNCHOSEN || (own == Own.SILENT && notGone.isEmpty())) {
+        if (own == OwnHistory.UNCONFIRMED || (own == OwnHistory.SILENT && notGone.isEmpty())) {
             return;
         }
         String text = url + " leads to another history with the same past, at " + next.head()
                 + "; this client switches to it once its own has been gone on all URLs for live-within";
-        if (own == Own.LIVE && warnedOf.add(url)) {
+        if (own == OwnHistory.LIVE && warnedOf.add(url)) {
             LOG.warn("[{}] {}. If that is a copy, remove the URL", client, text);
         }
         boolean isDenied = notGone.stream()
@@ -132,7 +132,7 @@ final class HistorySwitch {
                 Kind.OTHER_HISTORY,
                 text
                         + (isDenied
-                                ? ". A live node that denies the token may still have it: mend the token, or remove that URL"
+                                ? ". A live node that denies the token may still have it: correct the token, or remove that URL"
                                 : ""));
     }
 

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The positions at which a client has left histories, oldest first. A return deletes none, so they fit the copy on disk before and after
- * it: those from the client's own history on do not count. Immutable.
+ * The positions at which a client has left histories, oldest first. Entries are kept after a return, so they are valid for the copy on disk
+ * both before and after it. Entries from the client's present history on are ignored. Immutable.
  */
 record LeftHistories(List<Token> positions) {
 
@@ -32,13 +32,14 @@ record LeftHistories(List<Token> positions) {
         return new LeftHistories(all.subList(Math.max(0, all.size() - KEPT_MAX), all.size()));
     }
 
-    boolean isAnyBefore(State own) {
+    boolean hasLeftAny(State own) {
         return before(own).findAny().isPresent();
     }
 
     /** Whether the other state has all that the client had in a history before its own. */
     boolean isReturn(State own, State other) {
-        return before(own).anyMatch(position -> new Timeline(other).locate(position) == Timeline.Place.REACHED);
+        return before(own)
+                .anyMatch(position -> new Timeline(other).locate(position).isReached());
     }
 
     private Stream<Token> before(State own) {

@@ -75,7 +75,7 @@ final class Poller implements ClientHealth.Contact {
     /** Whether at least that many polls in a row have failed, and one for each URL, and none offers another history. */
     boolean haveAllFailed(int failuresMin) {
         return last.failures() >= Math.max(failuresMin, fetcher.urlCount())
-                && !fetcher.histories().hasOffer();
+                && !fetcher.historySwitch().hasOtherLiveHistory();
     }
 
     boolean isServed() {

@@ -6,6 +6,7 @@ import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.rollout.ClientGoodbye;
 import dev.confab.internal.rollout.ClientTrials;
+import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.Tokens;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.usage.ClientKeys;
@@ -232,9 +233,7 @@ final class Reporter {
 
     /** With seal keys, a state is shown only after another thread has decrypted it. */
     private boolean hasFinished(Token position) {
-        Token shown = Tokens.of(reads.position());
-        return isSameEpoch(shown, position)
-                && shown.revision() >= position.revision()
+        return new Timeline(reads.position()).locate(position).isReached()
                 && !reads.isShowingBundle()
                 && reads.beans().isStarted()
                 && reads.hasTold(position.revision());

@@ -27,7 +27,7 @@ final class ReturnProbes {
     private final ClientSettings settings;
     private final NodeOptions options;
     private final Replica replica;
-    private final HistorySwitch histories;
+    private final HistorySwitch historySwitch;
     private final NodeThreads threads;
     private final Runnable fetchNow;
     private final AtomicBoolean isDue = new AtomicBoolean(true);
@@ -36,28 +36,37 @@ final class ReturnProbes {
     private final Map<URI, Seen> seen = new ConcurrentHashMap<>();
 
     /** @param own the client's epoch at that time */
-    private record Seen(Epoch own, boolean isThirdHistory) {}
+    private record Seen(Epoch own, boolean isThirdHistory) {
+
+        boolean servesOwn(Epoch present) {
+            return own.equals(present) && !isThirdHistory;
+        }
+
+        boolean servesThird(Epoch present) {
+            return own.equals(present) && isThirdHistory;
+        }
+    }
 
     ReturnProbes(
             Upstreams upstreams,
             ClientSettings settings,
             NodeOptions options,
             Replica replica,
-            HistorySwitch histories,
+            HistorySwitch historySwitch,
             NodeThreads threads,
             Runnable fetchNow) {
         this.upstreams = upstreams;
         this.settings = settings;
         this.options = options;
         this.replica = replica;
-        this.histories = histories;
+        this.historySwitch = historySwitch;
         this.threads = threads;
         this.fetchNow = fetchNow;
     }
 
     /** Call it after each poll that succeeds. Does not block. */
     void probeIfDue() {
-        if (histories.left().isAnyBefore(replica.state()) && isDue.compareAndSet(true, false)) {
+        if (historySwitch.left().hasLeftAny(replica.state()) && isDue.compareAndSet(true, false)) {
             threads.request(this::probeAll, Duration.ZERO);
         }
     }
@@ -66,7 +75,7 @@ final class ReturnProbes {
     Optional<String> problem() {
         Epoch own = replica.state().head().epoch();
         return seen.entrySet().stream()
-                .filter(each -> each.getValue().equals(new Seen(own, true)))
+                .filter(each -> each.getValue().servesThird(own))
                 .map(each -> each.getKey() + " and " + upstreams.current().url()
                         + " serve two live histories with the same past, so this client may have the values of a copy;"
                         + " stop the copy, or remove its URL")
@@ -87,13 +96,14 @@ final class ReturnProbes {
         State own = replica.state();
         URI url = other.url();
         Epoch epoch = own.head().epoch();
-        if (url.equals(upstreams.current().url()) || new Seen(epoch, false).equals(seen.get(url))) {
+        Seen last = seen.get(url);
+        if (url.equals(upstreams.current().url()) || (last != null && last.servesOwn(epoch))) {
             return;
         }
         State served = liveState(other, own).orElse(null);
         if (served == null) {
             seen.remove(url);
-        } else if (histories.left().isReturn(own, served)) {
+        } else if (historySwitch.left().isReturn(own, served)) {
             upstreams.moveTo(url);
             fetchNow.run();
         } else {

@@ -110,7 +110,7 @@ public final class ContinuationCheck {
             return Optional.of(
                     node + " is of another cluster with this name; mount that cluster's backups, or delete its pods");
         }
-        return new Timeline(closed).locate(head).isReplaceable()
+        return new Timeline(closed).locate(head).isReachedOrReplaced()
                 ? Optional.empty()
                 : Optional.of(node + " is at " + head
                         + "; if this lasts, the directory is a stale copy: mount the right one, or run confab recover");

@@ -18,7 +18,6 @@ import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.PeerRejections;
-import dev.confab.internal.local.PreparedEpoch;
 import dev.confab.internal.local.Readiness;
 import dev.confab.internal.supervision.Supervisor;
 import dev.confab.internal.token.TokenVerifier;
@@ -76,7 +75,6 @@ final class Networking {
             LocalState local,
             NodeThreads threads,
             Random random,
-            PreparedEpoch prepared,
             Supplier<VoterLifecycle> voterLifecycle) {
         PeerId name = options.node();
         PeerRejections rejections = new PeerRejections(System::nanoTime);
@@ -107,7 +105,7 @@ final class Networking {
                 this::knownLeader,
                 firstPeer,
                 threads::wakeLoop);
-        Gossip made = NodeNetwork.gossip(options, local, prepared, transport, loop, random, events);
+        Gossip made = NodeNetwork.gossip(options, local, transport, loop, random, events);
         gossiping.complete(made);
         this.gossip = made;
         this.callers = new Callers(transport, tokenVerifier::verify, (task, delay) -> threads.later(delay, task));

@@ -34,7 +34,6 @@ import dev.confab.internal.local.LocalState;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.local.PendingFutures;
-import dev.confab.internal.local.PreparedEpoch;
 import dev.confab.internal.local.ReadPath;
 import dev.confab.internal.local.Readiness;
 import dev.confab.internal.permissions.Permissions;
@@ -121,8 +120,7 @@ public final class Node extends Instance {
         PeerId name = options.node();
         Random random = new SecureRandom();
         CompletableFuture<VoterLifecycle> voting = new CompletableFuture<>();
-        PreparedEpoch prepared = isObserver ? PreparedEpoch.NONE : PreparedEpoch.in(local.directory());
-        this.network = new Networking(options, local, threads, random, prepared, voting::join);
+        this.network = new Networking(options, local, threads, random, voting::join);
         transport.complete(network.transport);
         // An observer collects the history for a recovery or a backup.
         // An observer fetches the history for a backup, which its heap and its bounds must not limit.

@@ -105,7 +105,6 @@ final class NodeNetwork {
     static Gossip gossip(
             NodeOptions options,
             LocalState local,
-            PreparedEpoch prepared,
             Transport transport,
             NodeLoop loop,
             Random random,
@@ -121,7 +120,7 @@ final class NodeNetwork {
                 self,
                 membership(options, local.directory()),
                 formation(options, local, self, random),
-                new ReplicaLog(local.replica(), local.clusterBinding(), prepared),
+                new ReplicaLog(local.replica(), local.clusterBinding(), PreparedEpoch.in(local.directory())),
                 transport,
                 loop,
                 AgeClock.system(),

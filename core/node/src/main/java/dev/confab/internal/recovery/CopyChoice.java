@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CopyChoice {
 
-    /** How far a discarded copy can raise the next epoch. Without a limit, a false claim would use up all epochs. */
+    /** How far a discarded copy can raise the next epoch above the known ones and the clock. Without a limit, a false claim would use up all epochs. */
     static final long EPOCH_LEAD_MAX = 1_000_000;
 
     private final NodeOptions options;
@@ -176,7 +176,7 @@ final class CopyChoice {
     }
 
     private void replace(Backup newer, String newerSource) {
-        if (!new Timeline(newer.state()).locate(head()).isReplaceable()) {
+        if (!new Timeline(newer.state()).locate(head()).isReachedOrReplaced()) {
             throw new IllegalStateException("there are two histories: " + newerSource + " is at "
                     + newer.state().head() + ", but lacks revisions of " + source + " at " + head()
                     + ". To keep the latter, name its own backups directory or an empty one, and trust no follower");
@@ -208,7 +208,7 @@ final class CopyChoice {
     /** The copies with revisions that the kept one lacks. */
     private List<PeerCopy> ahead() {
         return peers.stream()
-                .filter(peer -> !new Timeline(kept.state()).locate(peer.head()).isReplaceable())
+                .filter(peer -> !new Timeline(kept.state()).locate(peer.head()).isReachedOrReplaced())
                 .toList();
     }
 

@@ -107,7 +107,7 @@ public final class Recoverer {
                 Grants.of(kept).mode(),
                 kept.time(),
                 copy.permissionChanges(),
-                account + rollouts.describe() + schedules.describe(),
+                account + rollouts.describe() + schedules.describe() + epoch.describe(),
                 schedules.all());
         if (!isForced) {
             throw new RecoveryNotForcedException(found);

@@ -156,7 +156,7 @@ public final class Restorer {
             return options.backups() != null || backups.isInUse() ? backups.highestEpoch() : 0;
         } catch (IllegalStateException e) { // their loss may be the reason for the restore
             log.warn(
-                    "[{}] cannot read the backups in {}, so nodes of a later epoch may outrank this restore; if the directory still exists, mount it and restore again into an empty dataDirectory",
+                    "[{}] cannot read the backups in {}, so the epoch's counter comes from this machine's clock alone",
                     options.node(),
                     backups);
             return 0;
@@ -195,16 +195,9 @@ public final class Restorer {
                 Grants.of(state).mode(),
                 state.time(),
                 bounds,
-                RestoredPermissions.describe(state) + rollouts.describe() + schedules.describe() + describeClock(epoch),
+                RestoredPermissions.describe(state) + rollouts.describe() + schedules.describe() + epoch.describe(),
                 schedules.all());
         log.info("[{}] restored a backup: {}", options.node(), restored.describe());
         return restored;
-    }
-
-    private String describeClock(EpochCounter epoch) {
-        return epoch.isAheadOfClock() && above == 0
-                ? ". This machine's clock is wrong, or was at an earlier restore, so it cannot number the epoch; if this backup"
-                        + " was restored before, restore it again with --above and the epoch that began then"
-                : "";
     }
 }

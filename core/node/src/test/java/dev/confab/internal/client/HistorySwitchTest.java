@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.client.HistorySwitch.Own;
+import dev.confab.internal.client.HistorySwitch.OwnHistory;
 import dev.confab.internal.client.RequestFailure.Kind;
 import dev.confab.internal.state.State;
 import dev.confab.testing.CommitHistory;
@@ -24,7 +24,7 @@ final class HistorySwitchTest {
 
     private final State own = inEpoch(7);
     private final State other = inEpoch(9);
-    private final HistorySwitch histories =
+    private final HistorySwitch historySwitch =
             new HistorySwitch(PeerId.of("c"), List.of(HOME, COPY), LIVE_WITHIN, LeftHistories.NONE);
 
     @ParameterizedTest
@@ -38,81 +38,82 @@ final class HistorySwitchTest {
         "DENIED, 99, false"
     })
     void shouldEnterOnlyIfTheOtherUrlIsGone(Kind kind, int forSeconds, boolean isGone) {
-        histories.onFailed(HOME, kind, Own.SILENT, 0);
-        histories.onFailed(
-                HOME, kind, Own.SILENT, Duration.ofSeconds(forSeconds).toNanos());
+        historySwitch.onFailed(HOME, kind, OwnHistory.SILENT, 0);
+        historySwitch.onFailed(
+                HOME, kind, OwnHistory.SILENT, Duration.ofSeconds(forSeconds).toNanos());
 
-        assertThat(enters(own, other, Own.SILENT)).isEqualTo(isGone);
+        assertThat(enters(own, other, OwnHistory.SILENT)).isEqualTo(isGone);
     }
 
     @Test
     void shouldAskEachUrlAgainAfterItsViewHasStoppedBeingLive() {
-        histories.onFailed(HOME, Kind.UNAVAILABLE, Own.LIVE, 0);
+        historySwitch.onFailed(HOME, Kind.UNAVAILABLE, OwnHistory.LIVE, 0);
 
-        assertThat(enters(own, other, Own.SILENT)).isFalse();
+        assertThat(enters(own, other, OwnHistory.SILENT)).isFalse();
     }
 
     @Test
     void shouldCountTheTimeOfAStaleNodeAnewAfterAFetch() {
-        histories.onFailed(HOME, Kind.STALE, Own.SILENT, 0);
-        histories.onFetched();
-        histories.onFailed(HOME, Kind.STALE, Own.SILENT, LIVE_WITHIN.toNanos());
+        historySwitch.onFailed(HOME, Kind.STALE, OwnHistory.SILENT, 0);
+        historySwitch.onFetched();
+        historySwitch.onFailed(HOME, Kind.STALE, OwnHistory.SILENT, LIVE_WITHIN.toNanos());
 
-        assertThat(enters(own, other, Own.SILENT)).isFalse();
+        assertThat(enters(own, other, OwnHistory.SILENT)).isFalse();
     }
 
     @Test
     void shouldSayThatADeniedTokenKeepsItBack() {
-        histories.onFailed(HOME, Kind.DENIED, Own.SILENT, 0);
+        historySwitch.onFailed(HOME, Kind.DENIED, OwnHistory.SILENT, 0);
 
-        assertThatThrownBy(() -> histories.enter(COPY, own, other, Own.SILENT)).hasMessageContaining("mend the token");
+        assertThatThrownBy(() -> historySwitch.enter(COPY, own, other, OwnHistory.SILENT))
+                .hasMessageContaining("correct the token");
     }
 
     @Test
     void shouldNameTheUrlToAskAsSoonAsTheLastOtherOneIsGone() {
-        histories.onFailed(COPY, Kind.OTHER_HISTORY, Own.SILENT, 0);
-        assertThat(histories.openOffer()).isEmpty();
+        historySwitch.onFailed(COPY, Kind.OTHER_HISTORY, OwnHistory.SILENT, 0);
+        assertThat(historySwitch.urlToSwitchTo()).isEmpty();
 
-        histories.onFailed(HOME, Kind.UNAVAILABLE, Own.SILENT, 0);
+        historySwitch.onFailed(HOME, Kind.UNAVAILABLE, OwnHistory.SILENT, 0);
 
-        assertThat(histories.openOffer()).contains(COPY);
+        assertThat(historySwitch.urlToSwitchTo()).contains(COPY);
     }
 
     @Test
     void shouldReturnToTheFirstOfSeveralHistoriesAndThenStay() {
         State third = inEpoch(3);
-        assertThat(enters(own, other, Own.UNCHOSEN)).isTrue();
-        assertThat(enters(other, third, Own.UNCHOSEN)).isTrue();
+        assertThat(enters(own, other, OwnHistory.UNCONFIRMED)).isTrue();
+        assertThat(enters(other, third, OwnHistory.UNCONFIRMED)).isTrue();
 
-        assertThat(enters(third, own, Own.LIVE)).isTrue();
+        assertThat(enters(third, own, OwnHistory.LIVE)).isTrue();
 
-        assertThat(enters(own, other, Own.LIVE)).isFalse();
-        assertThat(enters(own, third, Own.LIVE)).isFalse();
+        assertThat(enters(own, other, OwnHistory.LIVE)).isFalse();
+        assertThat(enters(own, third, OwnHistory.LIVE)).isFalse();
     }
 
     @Test
     void shouldNotReturnToANodeThatLacksWhatItHad() {
-        enters(own, other, Own.UNCHOSEN);
+        enters(own, other, OwnHistory.UNCONFIRMED);
 
-        assertThat(enters(other, CommitHistory.founded(new Epoch(7, 7)).state(), Own.LIVE))
+        assertThat(enters(other, CommitHistory.founded(new Epoch(7, 7)).state(), OwnHistory.LIVE))
                 .isFalse();
     }
 
     @Test
     void shouldRememberOnlyTheLatestHistories() {
         for (int i = 1; i <= LeftHistories.KEPT_MAX + 1; i++) {
-            enters(inEpoch(i), inEpoch(i + 1), Own.UNCHOSEN);
+            enters(inEpoch(i), inEpoch(i + 1), OwnHistory.UNCONFIRMED);
         }
 
-        LeftHistories stored = LeftHistories.parse(histories.left().text());
+        LeftHistories stored = LeftHistories.parse(historySwitch.left().text());
 
         assertThat(stored.isReturn(inEpoch(99), inEpoch(1))).isFalse();
         assertThat(stored.isReturn(inEpoch(99), inEpoch(2))).isTrue();
     }
 
-    private boolean enters(State present, State next, Own known) {
+    private boolean enters(State present, State next, OwnHistory known) {
         try {
-            histories.enter(COPY, present, next, known);
+            historySwitch.enter(COPY, present, next, known);
             return true;
         } catch (RequestFailure e) {
             return false;

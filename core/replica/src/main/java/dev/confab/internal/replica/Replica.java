@@ -147,7 +147,7 @@ public final class Replica implements ReplicaView {
     }
 
     /**
-     * Takes a whole state, as a snapshot brings it, if that lies ahead and {@linkplain Timeline.Place#isReplaceable may replace} this copy. The recent commits are
+     * Takes a whole state, as a snapshot brings it, if that lies ahead and {@linkplain Timeline.Place#isReachedOrReplaced may replace} this copy. The recent commits are
      * forgotten; observers hear of one jump.
      *
      * @return whether it did; if not, nothing has changed
@@ -172,7 +172,7 @@ public final class Replica implements ReplicaView {
         if (!before.head().isBehind(newer.head())) {
             return false;
         }
-        if (!new Timeline(newer).locate(before.head()).isReplaceable()) {
+        if (!new Timeline(newer).locate(before.head()).isReachedOrReplaced()) {
             refused = newer.head().epoch();
             return false;
         }
@@ -252,7 +252,7 @@ public final class Replica implements ReplicaView {
     public boolean isRival(Head other) {
         int byEpoch = other.epoch().compareTo(state.head().epoch());
         return byEpoch < 0
-                ? !new Timeline(state).locate(other).isReplaceable()
+                ? !new Timeline(state).locate(other).isReachedOrReplaced()
                 : clashes(other, state.head()) || (byEpoch > 0 && other.epoch().equals(refused));
     }
 

@@ -2,7 +2,7 @@ package dev.confab.internal.watch;
 
 import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.state.Commit;
-import dev.confab.internal.state.Timeline;
+import dev.confab.internal.state.ListenerEpoch;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.KeyChange;
 import dev.confab.watch.WatchEvent;
@@ -39,7 +39,7 @@ final class Mailbox {
     private @Nullable NamespaceView newest;
     private Start.@Nullable After skipped;
     private boolean isAhead; // whether the listener resumed at a revision that this node had not reached
-    private boolean isInOtherEpoch; // than that in which the listener resumed
+    private boolean isInOtherEpoch; // whether the node has yet to enter the epoch at which the listener resumed
     private boolean isRewound;
 
     Mailbox(WatchRequest request, NamespaceView present) {
@@ -152,6 +152,15 @@ final class Mailbox {
         }
     }
 
+    /** The old epoch has ended at that view, so a later position in it will never be reached. */
+    void onEpochBegun(NamespaceView before, NamespaceView after) {
+        if (leapsOverKnown(before, after)) {
+            beginAnew(after);
+        } else {
+            passBy(after);
+        }
+    }
+
     /** A client has switched to another history, in which the epochs and revisions of the old one mean nothing. */
     void switchTo(NamespaceView after) {
         isRewound = true;
@@ -229,7 +238,7 @@ final class Mailbox {
 
     /** @param knownEpoch that of any view of the commit's cluster */
     private static WatchEvent event(String namespace, long knownEpoch, Commit commit, List<KeyChange> matching) {
-        long epoch = Timeline.listenerEpochOf(commit.head().epoch(), knownEpoch);
+        long epoch = ListenerEpoch.withCounter(knownEpoch, commit.head().epoch());
         return WatchEventAccess.EVENT.get().ofCommit(namespace, epoch, commit, matching);
     }
 

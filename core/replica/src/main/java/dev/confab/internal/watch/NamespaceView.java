@@ -2,9 +2,9 @@ package dev.confab.internal.watch;
 
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
+import dev.confab.internal.state.ListenerEpoch;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
-import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.rollout.Rollouts;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * One namespace at one revision. Shares its structure with the states around it, so holding one costs little. Immutable.
  *
- * @param epoch see {@link Timeline#listenerEpoch}
+ * @param epoch see {@link ListenerEpoch}
  * @param lastRolloutEnd see {@link Rollouts#lastEndIn}
  */
 public record NamespaceView(
@@ -33,6 +33,6 @@ public record NamespaceView(
             lastRolloutEnd = Math.max(lastRolloutEnd, Rollouts.lastEndIn(state, layer));
         }
         return new NamespaceView(
-                namespace, new Timeline(state).listenerEpoch(), state.revision(), state.time(), values, lastRolloutEnd);
+                namespace, ListenerEpoch.of(state), state.revision(), state.time(), values, lastRolloutEnd);
     }
 }

@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Finds out why a listener resumed ahead of its node: the node lags, or the position is of another cluster. That is known once the
+ * Finds out why a listener resumed ahead of its node: the node lags, or the position is of another history. That is known once the
  * view has all that was committed before the listener resumed. Immutable; the checks run on the node loop.
  */
 record PositionCheck(

@@ -36,7 +36,7 @@ public sealed interface Start {
             return epoch == view.epoch() && revision <= view.revision() && revision < view.lastRolloutEnd();
         }
 
-        /** Whether who knows this knows that view too. */
+        /** Whether who knows this may know that view too. If it is of another history, a {@link PositionCheck} finds that out. */
         boolean covers(NamespaceView view) {
             return epoch > view.epoch() || epoch == view.epoch() && revision >= view.revision();
         }

@@ -260,6 +260,9 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
                 return;
             }
         }
+        if (!before.head().epoch().equals(after.head().epoch())) {
+            onEpochBegun(before, after);
+        }
         CommitChanges changes = CommitChanges.of(before, commit);
         List<Candidates> ended = Candidates.forNode(Candidates.changed(before, after));
         for (String namespace : changes.namespaces()) {
@@ -275,6 +278,18 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
                     }
                 };
             });
+        }
+    }
+
+    /** On the restored node itself, the new history begins with a commit and not with a jump. The layered views have it already. */
+    private void onEpochBegun(State before, State after) {
+        for (WatchSubscription each : all()) {
+            if (each.isAhead()) {
+                NamespaceView to = each.subject() instanceof LayeredView view
+                        ? NamespaceView.of(view, view.present())
+                        : NamespaceView.of(after, (String) each.subject());
+                each.post(mailbox -> mailbox.onEpochBegun(NamespaceView.of(before, to.namespace()), to));
+            }
         }
     }
 
@@ -333,7 +348,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     }
 
     private static Consumer<Mailbox> jump(State before, State after, NamespaceView from, NamespaceView to) {
-        return new Timeline(after).locate(before).isReplaceable()
+        return new Timeline(after).locate(before).isReachedOrReplaced()
                 ? mailbox -> mailbox.jump(from, to)
                 : mailbox -> mailbox.switchTo(to);
     }
@@ -404,7 +419,8 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     }
 
     private void resume(Mailbox mailbox, Start.After after, NamespaceView view, boolean isReplayed) {
-        if (after.missesCandidatesOf(view)) {
+        Timeline.Place place = new Timeline(replica.state()).locateListener(after.epoch(), after.revision());
+        if (place == Timeline.Place.OTHER_CLUSTER || after.missesCandidatesOf(view)) {
             mailbox.openWith(WatchEvent.Kind.DIFFERENCE, view);
             return;
         }
@@ -413,17 +429,12 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
             return;
         }
         Optional<List<RecentCommit>> missed =
-                isReplayed && leadsTo(after, view) ? replica.after(after.revision(), Long.MAX_VALUE) : Optional.empty();
+                isReplayed && place.isReached() && after.revision() >= view.lastRolloutEnd()
+                        ? replica.after(after.revision(), Long.MAX_VALUE)
+                        : Optional.empty();
         missed.ifPresentOrElse(
                 commits -> mailbox.openWith(upTo(view.revision(), commits), view),
                 () -> mailbox.openWith(WatchEvent.Kind.DIFFERENCE, view));
-    }
-
-    /** Whether commits lead from that position to the view, with no rollout's candidates in between. */
-    private boolean leadsTo(Start.After after, NamespaceView view) {
-        return after.revision() >= view.lastRolloutEnd()
-                && new Timeline(replica.state()).locateListener(after.epoch(), after.revision())
-                        == Timeline.Place.REACHED;
     }
 
     /** One that came between the look at the state and the look at the commits comes by itself. */

@@ -9,8 +9,8 @@ import dev.confab.internal.replica.Replica;
 import dev.confab.internal.replica.ReplicaLimits;
 import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Change;
+import dev.confab.internal.state.ListenerEpoch;
 import dev.confab.internal.state.State;
-import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.codec.Canonical;
 import dev.confab.testing.CommitHistory;
 import dev.confab.watch.Watch;
@@ -28,7 +28,7 @@ final class SuccessorWatchTest {
 
     private final CommitHistory old = CommitHistory.founded().grow(9);
     private final CommitHistory successor = old.successor(2);
-    private final long successorEpoch = new Timeline(successor.state()).listenerEpoch();
+    private final long successorEpoch = ListenerEpoch.of(successor.state());
     private final Replica replica = new Replica(PeerId.of("n"), State.EMPTY, ReplicaLimits.DEFAULT);
     private final ManualExecutor executor = new ManualExecutor();
     private final WatchHub hub = WatchHub.over(replica, replica, executor, () -> 0, 3);
@@ -87,6 +87,19 @@ final class SuccessorWatchTest {
         executor.runAll();
 
         assertThat(heard).containsExactly("[key-1]");
+    }
+
+    @Test
+    void shouldTellThePresentValuesIfTheFirstCommitOfARestoreEndsTheEpochBeforeThePosition() {
+        State backup = old.stateAt(2);
+        replica.jump(backup);
+        listen(Watch.namespace().after(1, 5));
+
+        replica.goOn(Canonical.commit(
+                backup, new Epoch(50, 1), backup.time(), new Cause("ann", "n", ""), List.of(), backup.settings()));
+        executor.runAll();
+
+        assertThat(heard).containsExactly("all of [key-1]");
     }
 
     @Test

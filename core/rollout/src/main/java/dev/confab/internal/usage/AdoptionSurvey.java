@@ -68,7 +68,7 @@ public final class AdoptionSurvey {
     }
 
     private boolean shows(Epoch epoch, long revision) {
-        return new Timeline(reads.stableState()).locate(epoch, revision) == Timeline.Place.REACHED;
+        return new Timeline(reads.stableState()).locate(epoch, revision).isReached();
     }
 
     private String rejection(long revision) {

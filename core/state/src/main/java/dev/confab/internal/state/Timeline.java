@@ -24,7 +24,7 @@ public record Timeline(State state) {
         LATER_EPOCH,
         /** In a history that a restore or a recovery has replaced by the state's. */
         REPLACED,
-        /** In another history of the cluster, which the state's may not replace: neither began by an operator's later step. */
+        /** In another history of this cluster that the state must not replace, such as one with the same counter and another id. */
         RIVAL,
         OTHER_CLUSTER;
 
@@ -37,8 +37,13 @@ public record Timeline(State state) {
             return this == AHEAD || this == LATER_EPOCH;
         }
 
+        /** Whether the state has all commits up to it. */
+        public boolean isReached() {
+            return this == REACHED;
+        }
+
         /** Whether the state may take the place of a node's copy at that position. */
-        public boolean isReplaceable() {
+        public boolean isReachedOrReplaced() {
             return this == REACHED || this == REPLACED;
         }
     }
@@ -64,11 +69,12 @@ public record Timeline(State state) {
         return locate(epoch.counter(), epoch::equals, revision);
     }
 
-    /** For the position of a listener, whose epoch is a {@link #listenerEpoch}. */
+    /** For the position of a listener, whose epoch is a {@link ListenerEpoch}. */
     public Place locateListener(long epoch, long revision) {
-        return state.revision() > 0 && clusterBits(epoch) != clusterBits(listenerEpoch())
+        long cluster = ListenerEpoch.clusterBits(epoch);
+        return state.revision() > 0 && cluster != ListenerEpoch.clusterBits(ListenerEpoch.of(state))
                 ? Place.OTHER_CLUSTER
-                : locate(epoch - clusterBits(epoch), any -> true, revision);
+                : locate(epoch - cluster, any -> true, revision);
     }
 
     private Place locate(long counter, Predicate<Epoch> hasId, long revision) {
@@ -93,32 +99,17 @@ public record Timeline(State state) {
                 return Place.REACHED;
             }
         }
-        Epoch first = (ends.isEmpty() ? state.head() : ends.get(ends.size() - 1)).epoch();
-        return ends.size() < Continuations.KEPT_MAX && counter < first.counter() ? Place.REPLACED : Place.RIVAL;
+        return ends.size() < Continuations.KEPT_MAX && counter < firstEpoch().counter() ? Place.REPLACED : Place.RIVAL;
+    }
+
+    /** The epoch with which the state's history began. Two states that share it can have parted only by continuations. */
+    public Epoch firstEpoch() {
+        List<Head> ends = Continuations.ends(state);
+        return (ends.isEmpty() ? state.head() : ends.get(ends.size() - 1)).epoch();
     }
 
     /** Whether one of the two states has all commits of the other. */
     public boolean isSameHistoryAs(State other) {
         return locate(other).isInHistory() || new Timeline(other).locate(state).isInHistory();
-    }
-
-    /**
-     * The state's epoch as the one number that listeners store. That is its counter, since a restore or a recovery uses none twice. A cluster
-     * that was founded from a backup counts from 1 again, so its mark is in the upper bits.
-     */
-    public long listenerEpoch() {
-        long counter = state.head().epoch().counter();
-        return Continuations.isFoundedFromBackup(state)
-                ? (Tokens.of(state).cluster() & Integer.MAX_VALUE | 1L) << Integer.SIZE | counter
-                : counter;
-    }
-
-    /** The {@link #listenerEpoch} of another epoch of the same cluster. */
-    public static long listenerEpochOf(Epoch epoch, long known) {
-        return clusterBits(known) | epoch.counter();
-    }
-
-    private static long clusterBits(long listenerEpoch) {
-        return listenerEpoch >>> Integer.SIZE << Integer.SIZE;
     }
 }

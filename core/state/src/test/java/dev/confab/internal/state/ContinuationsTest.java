@@ -54,7 +54,7 @@ final class ContinuationsTest {
 
         for (State state : states) {
             assertThat(pasts.keySet().stream()
-                            .filter(head -> new Timeline(state).locate(head).isReplaceable()))
+                            .filter(head -> new Timeline(state).locate(head).isReachedOrReplaced()))
                     .hasSameElementsAs(pasts.get(state.head()));
         }
     }
@@ -65,9 +65,9 @@ final class ContinuationsTest {
 
         assertThat(new Timeline(continued(recovered, 2))
                         .locate(Client.EPOCH, 99)
-                        .isReplaceable())
+                        .isReachedOrReplaced())
                 .isTrue();
-        assertThat(new Timeline(continued(founded, 2)).locate(Client.EPOCH, 99).isReplaceable())
+        assertThat(new Timeline(continued(founded, 2)).locate(Client.EPOCH, 99).isReachedOrReplaced())
                 .isFalse();
     }
 
@@ -81,9 +81,10 @@ final class ContinuationsTest {
         }
 
         assertThat(state.namespace(SystemNamespaces.CONTINUATIONS).size()).isEqualTo(Continuations.KEPT_MAX);
-        assertThat(new Timeline(state).locate(new Epoch(2, 2), 2).isReplaceable())
+        assertThat(new Timeline(state).locate(new Epoch(2, 2), 2).isReachedOrReplaced())
                 .isTrue();
-        assertThat(new Timeline(state).locate(founded.head()).isReplaceable()).isFalse();
+        assertThat(new Timeline(state).locate(founded.head()).isReachedOrReplaced())
+                .isFalse();
     }
 
     @Test

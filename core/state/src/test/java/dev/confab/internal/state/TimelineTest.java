@@ -52,11 +52,9 @@ final class TimelineTest {
 
     @Test
     void shouldGiveListenersThePlainCounterUnlessTheClusterWasFoundedFromABackup() {
-        assertThat(new Timeline(restored).listenerEpoch()).isEqualTo(50);
-        assertThat(new Timeline(continued).listenerEpoch()).isEqualTo(2);
-        assertThat(new Timeline(founded).listenerEpoch())
-                .isGreaterThan(1L << 32)
-                .matches(epoch -> epoch.intValue() == 1);
+        assertThat(ListenerEpoch.of(restored)).isEqualTo(50);
+        assertThat(ListenerEpoch.of(continued)).isEqualTo(2);
+        assertThat(ListenerEpoch.of(founded)).isGreaterThan(1L << 32).matches(epoch -> epoch.intValue() == 1);
     }
 
     /** As a state, a token and the position of a listener. */
@@ -64,7 +62,7 @@ final class TimelineTest {
         Timeline timeline = new Timeline(seenFrom);
         assertThat(timeline.locate(other)).isEqualTo(expected);
         assertThat(timeline.locate(Tokens.of(other))).isEqualTo(expected);
-        assertThat(timeline.locateListener(new Timeline(other).listenerEpoch(), other.revision()))
+        assertThat(timeline.locateListener(ListenerEpoch.of(other), other.revision()))
                 .isEqualTo(expected);
     }
 
