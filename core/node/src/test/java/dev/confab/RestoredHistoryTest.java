@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.fixtures.FreePorts;
+import dev.confab.history.HistoryRange;
 import dev.confab.model.Pending;
 import dev.confab.rollout.Adoption;
 import dev.confab.runtime.NewerBackups;
@@ -185,6 +186,30 @@ final class RestoredHistoryTest {
                 .allSatisfy(account -> assertThat(account)
                         .containsSubsequence("(put app:soon) is overdue", "(put app:later) comes back")
                         .doesNotContain("s3cret"));
+    }
+
+    /** The founding counts its epochs from 1 again, so earlier commits have higher counters. */
+    @Test
+    void shouldFetchTheCommitsOfARestoredEpochAfterAFounding() {
+        restore("second", 0);
+        follower.close();
+        voter.close();
+        voter = start(voter("second").backups(home.resolve("automatic")));
+        for (int i = 0; i < 30; i++) {
+            voter.map("app").put("large", String.valueOf(i % 10).repeat(50_000)).join();
+        }
+        voter.close();
+        voter = start(voter("founded").seeds(seed).backups(home.resolve("automatic")));
+        voter.awaitHistory(PATIENCE);
+
+        Confab reader = start(ConfabOptions.builder()
+                .node("reader")
+                .listen(followerAddress)
+                .seeds(seed)
+                .historyOnDemand(true));
+
+        assertThat(reader.map("app").history("large", HistoryRange.last(100)).commits())
+                .hasSize(30);
     }
 
     private String logOfAFounding() {

@@ -58,9 +58,11 @@ final class PeerFetcher {
         return ask(head, new BackfillBatch.Question(upTo, bytesMax).encode(), answer -> {
             BackfillBatch batch = BackfillBatch.decode(answer);
             Optional<Head> end = end(batch);
-            if (end.isPresent()
-                    && (end.get().revision() != upTo || end.get().epoch().compareTo(head.epoch()) > 0)) {
+            if (end.isPresent() && end.get().revision() != upTo) {
                 throw new MalformedException("expected revision " + upTo + " before " + head + ", got " + end.get());
+            } else if (end.isPresent() && end.get().epoch().compareTo(head.epoch()) > 0) {
+                // Either the peer was restored since it showed the head, or the commit is from before a founding.
+                verified.clear();
             }
             return end.map(any -> batch);
         });
