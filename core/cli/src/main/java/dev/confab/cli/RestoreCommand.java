@@ -75,7 +75,7 @@ final class RestoreCommand extends ProgramCommand {
                 above);
         List<String> bounds = restored.historyBounds();
         return finish(Report.done(
-                        "restored: " + restored.describe() + "\n",
+                        "restored: " + restored.describe().replace(". ", ".\n  ") + "\n",
                         Json.object(
                                 "epoch",
                                 restored.epoch(),

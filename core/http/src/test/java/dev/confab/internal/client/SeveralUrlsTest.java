@@ -96,7 +96,8 @@ final class SeveralUrlsTest {
 
         Files.writeString(own.acceptedToken, "o".repeat(32));
 
-        await().until(() -> client.status().problem().orElse("").contains("correct the token"));
+        await().during(Duration.ofSeconds(4))
+                .until(() -> client.status().problem().orElse("").contains("correct the token"));
         assertThat(client.map(ORDERS).get("size")).contains("2");
     }
 

@@ -294,6 +294,20 @@ final class SuccessorClusterTest {
     }
 
     @Test
+    void shouldHoldUpAWaitUntilItHasSwitched() throws IOException {
+        Confab old = cluster.start(cluster.voter("first"));
+        cluster.start(cluster.client().liveWithin(Duration.ofHours(1)));
+        old.close();
+        Confab restored = restoreByHand(newestBackup());
+
+        long revision = restored.map("prod").put("a", "2").join().revision();
+
+        await().untilAsserted(() -> assertThat(restored.awaitApplied(revision, 1, Duration.ofMillis(500))
+                        .join())
+                .matches(wait -> !wait.isReached() && wait.clients().pending().equals(List.of("orders"))));
+    }
+
+    @Test
     void shouldNotSwitchWhileItsViewIsLive() {
         Confab old = cluster.start(cluster.voter("first"));
         old.map("prod").put("a", "2").join();

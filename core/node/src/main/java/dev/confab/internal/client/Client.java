@@ -156,7 +156,7 @@ public final class Client extends Instance {
                 returnProbes.probeIfDue();
             }
             if (reports == ClientSettings.Reports.SENT) {
-                reporter.afterPoll(poller.last());
+                reporter.afterPoll(poller.last(), fetcher.historySwitch().awaitedUrl());
             }
         }
     }

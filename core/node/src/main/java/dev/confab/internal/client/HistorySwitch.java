@@ -10,8 +10,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Decides when a client changes to another history with the same past. That may be its cluster after a restore, or a copy beside its living
@@ -76,16 +78,22 @@ final class HistorySwitch {
 
     /** Whether a URL has another live history, which the client may soon enter. */
     synchronized boolean hasOtherLiveHistory() {
-        return failures.values().stream().anyMatch(failure -> failure.kind() == Kind.OTHER_HISTORY);
+        return withOtherHistory().findAny().isPresent();
+    }
+
+    /** A URL with another live history, if all URLs have failed. Its cluster should know that the client lacks its values. */
+    synchronized Optional<URI> awaitedUrl() {
+        return withOtherHistory().filter(any -> failures.size() == urls.size()).findFirst();
+    }
+
+    private Stream<URI> withOtherHistory() {
+        return failures.keySet().stream()
+                .filter(url -> Objects.requireNonNull(failures.get(url)).kind() == Kind.OTHER_HISTORY);
     }
 
     /** A URL whose history the client will enter at its next request there. */
     synchronized Optional<URI> urlToSwitchTo() {
-        return failures.entrySet().stream()
-                .filter(each -> each.getValue().kind() == Kind.OTHER_HISTORY)
-                .map(Map.Entry::getKey)
-                .filter(url -> notGone(url).isEmpty())
-                .findFirst();
+        return withOtherHistory().filter(url -> notGone(url).isEmpty()).findFirst();
     }
 
     /**
@@ -121,9 +129,10 @@ final class HistorySwitch {
             return;
         }
         String text = url + " leads to another history with the same past, at " + next.head()
-                + "; this client switches to it once its own has been gone on all URLs for live-within";
+                + "; this client switches to it once its own has been gone on all URLs for live-within, "
+                + liveWithin.toSeconds() + " s";
         if (own == OwnHistory.LIVE && warnedOf.add(url)) {
-            LOG.warn("[{}] {}. If that is a copy, remove the URL", client, text);
+            LOG.warn("[{}] {}. That is normal after a restore; otherwise remove the URL", client, text);
         }
         boolean isDenied = notGone.stream()
                 .map(failures::get)

@@ -15,6 +15,7 @@ import dev.confab.internal.usage.ClientSummary;
 import dev.confab.internal.usage.Participation;
 import dev.confab.model.Token;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -85,6 +86,7 @@ final class Reporter {
     private long counter;
     private int failures;
     private volatile boolean isServed;
+    private volatile Optional<Upstream> ofOtherHistory = Optional.empty();
     private volatile boolean isClosing;
     private volatile @Nullable ClientReport last;
 
@@ -114,8 +116,13 @@ final class Reporter {
         this.threads = threads;
     }
 
-    /** On the polling thread. After an idle poll it waits for the report, which can then use the poll's connection. */
-    void afterPoll(Poller.Outcome poll) {
+    /**
+     * On the polling thread. After an idle poll it waits for the report, which can then use the poll's connection.
+     *
+     * @param awaitedUrl see {@link HistorySwitch#awaitedUrl}
+     */
+    void afterPoll(Poller.Outcome poll, Optional<URI> awaitedUrl) {
+        ofOtherHistory = awaitedUrl.map(upstreams::at);
         isServed = poll.failure().isEmpty();
         CompletableFuture<Void> sent = new CompletableFuture<>();
         threads.loop().execute(() -> {
@@ -192,7 +199,7 @@ final class Reporter {
 
     /** Polls also fail while there is no leader, and the next one would take a holder's silence for its death. */
     private boolean maySend() {
-        return !isClosing && (isServed || trials.isAnyOpen());
+        return !isClosing && (isServed || ofOtherHistory.isPresent() || trials.isAnyOpen());
     }
 
     private void check() {
@@ -308,7 +315,7 @@ final class Reporter {
      * stay silent for that long, so it moves the client on. Not on the loop.
      */
     private String trySend(ClientReport report) {
-        Upstream upstream = upstreams.current();
+        Upstream upstream = ofOtherHistory.orElseGet(upstreams::current);
         try {
             upstream.send(
                     new Upstream.Request("POST", "/v1/client-reports", report.encode(), Duration.ZERO),

@@ -60,8 +60,12 @@ final class Upstreams {
         return forProbes;
     }
 
+    Upstream at(URI url) {
+        return all.stream().filter(each -> each.url().equals(url)).findFirst().orElseThrow();
+    }
+
     synchronized void moveTo(URI url) {
-        index = all.stream().map(Upstream::url).toList().indexOf(url);
+        index = all.indexOf(at(url));
     }
 
     /** Does nothing if the client has already left that URL, since several requests may fail there. */

@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which of the clients whose layers a revision touches have applied it. A client that reports that it works on the revision is pending.
+ * Which of the clients whose layers a revision touches have applied it. A client that reports that it works on the revision, or has another history, is pending.
  * One that has not reported it is silent: it may be asleep, so it is awaited only for {@link #GRACE} and never counts against the share.
  */
 final class ClientAdoption {
@@ -72,7 +72,7 @@ final class ClientAdoption {
                     .ifPresentOrElse(
                             one -> rejecting.put(client.name(), one.reason()),
                             () -> (mayHaveOmitted(client) ? silent : applied).add(client.name()));
-        } else if (includes(client.received()) && client.age().compareTo(GRACE) <= 0) {
+        } else if ((includes(client.received()) && client.age().compareTo(GRACE) <= 0) || isAboutToSwitch(client)) {
             pending.add(client.name());
         } else {
             silent.add(client.name());
@@ -84,6 +84,12 @@ final class ClientAdoption {
         return new Timeline(state).locate(reached).isInHistory()
                 && reached.revision() >= revision
                 && state.revision() > 0;
+    }
+
+    /** After a restore, a client keeps its old values until their history has been gone for a while. */
+    private boolean isAboutToSwitch(KnownClient client) {
+        Timeline.Place place = new Timeline(state).locate(client.received());
+        return !place.isInHistory() && !client.isSilent();
     }
 
     /** A client stays ahead of a cluster that runs on an older copy of its disks. Its revisions are then other commits. */

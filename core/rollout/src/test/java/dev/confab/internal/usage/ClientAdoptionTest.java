@@ -30,7 +30,7 @@ final class ClientAdoptionTest {
         Token other = new Token(own.cluster(), own.epochCounter(), own.epochMark() + 1, later.revision());
 
         assertThat(adoption(later, Duration.ZERO, 0).applied()).containsExactly("web");
-        assertThat(adoption(other, Duration.ZERO, 0).silent()).containsExactly("web");
+        assertThat(adoption(other, Duration.ZERO, 0).pending()).containsExactly("web");
     }
 
     @Test
