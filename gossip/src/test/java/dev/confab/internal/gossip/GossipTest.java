@@ -387,8 +387,8 @@ final class GossipTest {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
-                (proxy, method, arguments) -> method.getName().equals("transfers")
-                        ? InvocationHandler.invokeDefault(proxy, method)
+                (proxy, method, arguments) -> List.of("transfers", "accepts").contains(method.getName())
+                        ? InvocationHandler.invokeDefault(proxy, method, arguments)
                         : answers.to(method.getName(), arguments)));
     }
 }
