@@ -16,7 +16,11 @@ public record EpochCounter(long value, long clockValue) {
 
     private static final long ORIGIN_SECONDS = 1_767_225_600L;
 
-    /** @throws IllegalStateException if no higher counter is left */
+    /**
+     * Returns the counter that follows that one.
+     *
+     * @throws IllegalStateException if no higher counter is left
+     */
     public static EpochCounter above(long highest, Instant now) {
         if (highest >= MAX) {
             throw new IllegalStateException("nothing was done: the new epoch must be above " + highest
