@@ -3,6 +3,7 @@ package dev.confab.internal.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.internal.local.EpochCounter;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
@@ -116,8 +117,8 @@ final class CopyChoiceTest {
 
     @Test
     void shouldLimitTheEpochThatADiscardedCopyClaims() {
-        long limit = 1 + CopyChoice.EPOCH_LEAD_MAX;
-        CopyChoice choice = choice(null, follower("a", head(limit + 1, 1)), follower("b", head(limit, 1)));
+        long limit = EpochCounter.clockAt(Instant.now()) + CopyChoice.EPOCH_LEAD_MAX;
+        CopyChoice choice = choice(null, follower("a", head(limit + 3_600, 1)), follower("b", head(limit, 1)));
 
         assertThat(choice.choose(UntrustedCopies.discard()).highestEpoch()).isEqualTo(limit);
     }
