@@ -1047,7 +1047,7 @@ components:
     reveal: {name: reveal, in: query, schema: {type: string}, description: A key that masked does not hide.}
     revealIn: {name: revealIn, in: query, schema: {type: string}, description: 'The namespace of that key, if the answer has several.'}
     label: {name: label, in: query, required: true, schema: {type: string}}
-    force: {name: force, in: query, schema: {type: boolean}, description: 'Writes although a check would refuse it, and says so in the reason. Sets the rules of a schema though present values break them.'}
+    force: {name: force, in: query, schema: {type: string}, example: 'plaintext,placeholder', description: 'Overrules the refusals with those codes, or with true all, and says so in the reason. The code stored-value sets the rules of a schema though present values break them.'}
     because: {name: because, in: query, schema: {type: string}, description: The reason for the history.}
     as: {name: as, in: query, schema: {type: string}, description: 'An author for the history, shown beside who the token is.'}
     withRollouts: {name: withRollouts, in: query, schema: {type: boolean}, description: Lets If-Match also fail if a rollout in one of the namespaces has started or ended since.}

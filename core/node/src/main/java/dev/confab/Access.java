@@ -42,7 +42,7 @@ public final class Access {
     private final boolean isForced;
 
     Access(WriteContext context) {
-        this(context, context.mode() == WriteContext.Mode.FORCED);
+        this(context, context.force().isAll());
     }
 
     private Access(WriteContext context, boolean isForced) {

@@ -2,7 +2,8 @@ package dev.confab;
 
 import dev.confab.access.Credential;
 import dev.confab.gossip.wire.PeerId;
-import dev.confab.internal.checks.Code;
+import dev.confab.internal.findings.Code;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.node.Node;
@@ -35,6 +36,11 @@ public final class Author {
             public Author forCall(Author author, String reason, @Nullable Duration deadline, Rights rights) {
                 WriteContext context = author.context.because(reason).forCall(rights.usesKeys(), rights.mayRead());
                 return new Author(deadline == null ? context : context.within(deadline));
+            }
+
+            @Override
+            public Author forced(Author author, Force force) {
+                return new Author(author.context.forced(force));
             }
 
             @Override
@@ -92,7 +98,16 @@ public final class Author {
 
     /** Returns an author who makes a write although it breaks a list, a flag or the like; see {@link BreakingWriteException}. The commit's reason says so. */
     public Author force() {
-        return new Author(context.forced());
+        return new Author(context.forced(Force.ALL));
+    }
+
+    /**
+     * As {@link #force()}, but only for the refusals with those {@linkplain dev.confab.model.Finding#code codes}.
+     *
+     * @throws IllegalArgumentException if one is no code
+     */
+    public Author force(String code, String... more) {
+        return new Author(context.forced(Force.of(code, more)));
     }
 
     /** As {@link Confab#map}, writing for this author. */

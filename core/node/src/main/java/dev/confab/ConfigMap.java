@@ -7,6 +7,7 @@ import dev.confab.history.Comparison;
 import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastView;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.format.FileProfiles;
 import dev.confab.internal.format.FileText;
 import dev.confab.internal.format.ParsedFile;
@@ -104,7 +105,16 @@ public final class ConfigMap extends ConfigView {
 
     /** Returns a map that makes a write although it breaks a list, a flag or the like; see {@link BreakingWriteException}. The commit's reason says so. */
     public ConfigMap force() {
-        return new ConfigMap(name, context.forced(), bound);
+        return new ConfigMap(name, context.forced(Force.ALL), bound);
+    }
+
+    /**
+     * As {@link #force()}, but only for the refusals with those {@linkplain dev.confab.model.Finding#code codes}.
+     *
+     * @throws IllegalArgumentException if one is no code
+     */
+    public ConfigMap force(String code, String... more) {
+        return new ConfigMap(name, context.forced(Force.of(code, more)), bound);
     }
 
     /** Returns this map, its writes taking at most that long, as {@link ConfabOptions.Builder#writeDeadline} counts it. */

@@ -1,5 +1,7 @@
 package dev.confab;
 
+import dev.confab.internal.findings.Code;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
@@ -74,7 +76,21 @@ public final class ConfigSchema {
 
     /** Returns these rules, changed though present values break the new ones; what they break is in the {@link SchemaChange}. */
     public ConfigSchema force() {
-        return new ConfigSchema(namespace, context.forced(), true, conditions);
+        return forced(Force.ALL);
+    }
+
+    /**
+     * As {@link #force()}, but only for the refusals with those codes. That of present values which break a new rule is {@code stored-value}.
+     *
+     * @throws IllegalArgumentException if one is no code
+     */
+    public ConfigSchema force(String code, String... more) {
+        return forced(Force.of(code, more));
+    }
+
+    private ConfigSchema forced(Force force) {
+        return new ConfigSchema(
+                namespace, context.forced(force), isForced || force.covers(Code.STORED_VALUE), conditions);
     }
 
     /** Returns a handle whose writes end in a conflict if a rule was set or removed after that revision. */

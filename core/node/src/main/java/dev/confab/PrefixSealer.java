@@ -1,8 +1,8 @@
 package dev.confab;
 
 import dev.confab.access.PermissionDeniedException;
-import dev.confab.internal.checks.Code;
 import dev.confab.internal.concurrent.Failures;
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.node.SealingSurvey;
 import dev.confab.internal.seal.X25519Keys;
@@ -46,7 +46,7 @@ record PrefixSealer(Node node, String prefix, PublicSealKey key) {
 
     private CompletableFuture<Outcome> write(Requester by, Duration deadline) {
         Command command = Seals.seal(prefix, key.toRaw());
-        CompletableFuture<Outcome> written = by.passesChecks()
+        CompletableFuture<Outcome> written = by.force().covers(Code.MISSING_KEY)
                 ? node.write(by, command, deadline)
                 : node.writeInTurn(
                         by,

@@ -2,9 +2,9 @@ package dev.confab;
 
 import dev.confab.history.Comparison;
 import dev.confab.history.PastView;
-import dev.confab.internal.checks.Code;
 import dev.confab.internal.checks.Encryption;
 import dev.confab.internal.concurrent.Failures;
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.history.Comparisons;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Assignment;

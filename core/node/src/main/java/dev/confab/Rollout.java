@@ -1,6 +1,7 @@
 package dev.confab;
 
 import dev.confab.internal.checks.Encryption;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.rollout.Forecast;
 import dev.confab.internal.state.Command;
@@ -123,7 +124,17 @@ public final class Rollout {
 
     /** Starts it although it breaks a list, a flag or the like; see {@link BreakingWriteException}. The commit's reason says so. */
     public Rollout force() {
-        context = context.forced();
+        context = context.forced(Force.ALL);
+        return this;
+    }
+
+    /**
+     * As {@link #force()}, but only for the refusals with those {@linkplain dev.confab.model.Finding#code codes}.
+     *
+     * @throws IllegalArgumentException if one is no code
+     */
+    public Rollout force(String code, String... more) {
+        context = context.forced(Force.of(code, more));
         return this;
     }
 

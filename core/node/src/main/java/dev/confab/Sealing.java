@@ -1,5 +1,6 @@
 package dev.confab;
 
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.state.seal.Prefixes;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
@@ -27,7 +28,16 @@ public final class Sealing {
 
     /** Returns this, sealing also to a key that running readers lack. The commit's reason says so. */
     public Sealing force() {
-        return new Sealing(context.forced(), prefix);
+        return new Sealing(context.forced(Force.ALL), prefix);
+    }
+
+    /**
+     * As {@link #force()}, but only for the refusals with those {@linkplain dev.confab.model.Finding#code codes}.
+     *
+     * @throws IllegalArgumentException if one is no code
+     */
+    public Sealing force(String code, String... more) {
+        return new Sealing(context.forced(Force.of(code, more)), prefix);
     }
 
     /** As {@link #to(PublicSealKey)}, with {@link PublicSealKey#pem(Path)}. */

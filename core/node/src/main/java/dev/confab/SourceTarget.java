@@ -1,5 +1,6 @@
 package dev.confab;
 
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.source.PublicationTarget;
@@ -42,9 +43,9 @@ record SourceTarget(Node self, Duration deadline) implements PublicationTarget {
 
     @Override
     public CompletableFuture<Outcome> write(
-            @Nullable String author, String reason, Command.Assign command, boolean isForced) {
+            @Nullable String author, String reason, Command.Assign command, Force force) {
         Requester by = new Requester(author == null ? node() : author, reason);
-        return self.write(isForced ? by.forced() : by, command, deadline);
+        return self.write(by.forced(force), command, deadline);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.confab;
 
 import dev.confab.history.Comparison;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
@@ -150,7 +151,17 @@ public final class Transaction {
 
     /** Writes it although it breaks a list, a flag or the like; see {@link BreakingWriteException}. The commit's reason says so. */
     public Transaction force() {
-        context = context.forced();
+        context = context.forced(Force.ALL);
+        return this;
+    }
+
+    /**
+     * As {@link #force()}, but only for the refusals with those {@linkplain dev.confab.model.Finding#code codes}.
+     *
+     * @throws IllegalArgumentException if one is no code
+     */
+    public Transaction force(String code, String... more) {
+        context = context.forced(Force.of(code, more));
         return this;
     }
 

@@ -4,6 +4,7 @@ import dev.confab.access.Credential;
 import dev.confab.internal.checks.Checks;
 import dev.confab.internal.checks.Encryption;
 import dev.confab.internal.checks.Verdict;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.permissions.Permissions;
@@ -46,15 +47,14 @@ record WriteContext(
         Predicate<String> mayRead,
         Mode mode) {
 
-    /** What the findings of checks do to a write. */
-    enum Mode {
-        CHECKED,
+    /**
+     * Which findings of checks only warn.
+     *
+     * @param isUnchecked whether all do, without a word in the reason: it is an undo, or changes no plaintext
+     */
+    record Mode(Force force, boolean isUnchecked) {
 
-        /** They only warn, and the commit's reason says so. */
-        FORCED,
-
-        /** They only warn: it is an undo, or changes no plaintext. */
-        UNCHECKED
+        static final Mode CHECKED = new Mode(Force.NONE, false);
     }
 
     /** On behalf of the node itself, without a reason. */
@@ -112,12 +112,16 @@ record WriteContext(
                 mode);
     }
 
-    WriteContext forced() {
-        return mode == Mode.CHECKED ? in(Mode.FORCED) : this;
+    WriteContext forced(Force more) {
+        return in(new Mode(force().and(more), mode.isUnchecked()));
+    }
+
+    Force force() {
+        return mode.force();
     }
 
     WriteContext unchecked() {
-        return in(Mode.UNCHECKED);
+        return in(new Mode(Force.ALL, true));
     }
 
     private WriteContext in(Mode newMode) {
@@ -130,8 +134,8 @@ record WriteContext(
     }
 
     private Requester requester(BearerToken token) {
-        Requester by = new Requester(author, reason, token, mayRead, origin, mode == Mode.UNCHECKED);
-        return mode == Mode.FORCED ? by.forced() : by;
+        Requester by = new Requester(author, reason, token, mayRead, origin, force());
+        return mode.isUnchecked() ? by : by.forced(force());
     }
 
     /** For an operation of the HTTP API, which checks rights itself. */
@@ -228,8 +232,7 @@ record WriteContext(
         Checks.Step step = new Checks.Step(
                 evaluation.before(), evaluation.result(), dryRun.outcome().orElseThrow(), permissions.now());
         Verdict verdict = node().writes().checks(encryption).run(command, step, mayRead);
-        return verdict.refusal()
-                .filter(refusal -> mode == Mode.CHECKED)
+        return verdict.refusal(force())
                 .map(dryRun::refusedWith)
                 .orElseGet(() -> dryRun.mapOutcome(outcome -> Outcomes.warned(outcome, verdict.warnings())));
     }

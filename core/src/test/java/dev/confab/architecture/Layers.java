@@ -43,14 +43,14 @@ public final class Layers {
     private static final List<Set<String>> INTERNAL = List.of(
             Set.of("access", "disk", "proxy", "text"),
             Set.of("supervision"),
-            Set.of("concurrent", "gossip.wire", "journal", "schema"),
+            Set.of("concurrent", "findings", "gossip.wire", "journal", "schema"),
             Set.of("gossip.broadcast", "gossip.membership", "gossip.transport", "state", "validation"),
             Set.of("flags", "http", "json", "layers", "seal"),
             Set.of("format", "gossip", "raft", "replica", "token"),
             Set.of("directory", "history", "watch"),
             Set.of("backup", "settings", "source"),
             Set.of("checks", "local"),
-            Set.of("write"),
+            Set.of("emergency", "write"),
             Set.of("context", "leader"),
             Set.of("voters"),
             Set.of("usage"),
@@ -75,6 +75,8 @@ public final class Layers {
                             "checks",
                             "client",
                             "directory",
+                            "emergency",
+                            "findings",
                             "format",
                             "http",
                             "json",
@@ -83,13 +85,19 @@ public final class Layers {
                             "schema",
                             "text",
                             "write")),
-            Map.entry("dev.confab.cli.flag", Set.of("api", "checks", "flags", "json", "layers", "text", "write")),
-            Map.entry("dev.confab.cli.git", Set.of("api", "checks", "directory", "disk", "json", "state", "text")),
+            Map.entry(
+                    "dev.confab.cli.flag",
+                    Set.of("api", "checks", "findings", "flags", "json", "layers", "text", "write")),
+            Map.entry(
+                    "dev.confab.cli.git",
+                    Set.of("api", "checks", "directory", "disk", "emergency", "findings", "json", "state", "text")),
             Map.entry(
                     "dev.confab.cli.migrate",
-                    Set.of("api", "client", "directory", "format", "json", "layers", "state", "text")),
+                    Set.of("api", "client", "directory", "findings", "format", "json", "layers", "state", "text")),
             Map.entry("dev.confab.cli.read", Set.of("api", "http", "json", "layers", "state", "text")),
-            Map.entry("dev.confab.cli.types", Set.of("api", "checks", "format", "schema", "state", "text", "write")),
+            Map.entry(
+                    "dev.confab.cli.types",
+                    Set.of("api", "checks", "emergency", "findings", "format", "schema", "state", "text", "write")),
             Map.entry(
                     "dev.confab.cli.agent",
                     Set.of(

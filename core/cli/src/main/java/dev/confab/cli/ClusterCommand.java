@@ -2,14 +2,15 @@ package dev.confab.cli;
 
 import dev.confab.access.InvalidTokenException;
 import dev.confab.cli.client.ClusterClient;
-import dev.confab.cli.client.Waiver;
 import dev.confab.cli.write.WriteOptions;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.NodeMessages;
+import dev.confab.internal.findings.Force;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** A command that asks the cluster or changes it, through a URL or as a member that joins and leaves. Used once. */
@@ -36,12 +37,12 @@ public abstract class ClusterCommand extends ProgramCommand {
 
     /** Whether what it reads may decide what it writes, so that it must not read an old copy. A dry run works without a leader. */
     protected boolean needsSync() {
-        return isWriting() && !isSet("--dry-run") && !isSet("--preview");
+        return isWriting() && !Boolean.TRUE.equals(given("--dry-run")) && !Boolean.TRUE.equals(given("--preview"));
     }
 
-    private boolean isSet(String flag) {
+    private @Nullable Object given(String flag) {
         OptionSpec option = spec().findOption(flag);
-        return option != null && Boolean.TRUE.equals(option.getValue());
+        return option == null ? null : option.getValue();
     }
 
     /** Whether a member's node gets the keys of {@code --key-file}. */
@@ -65,7 +66,8 @@ public abstract class ClusterCommand extends ProgramCommand {
     public Integer call() {
         prepare();
         return program().use(url(), isWriting(), isDecrypting(), cluster -> {
-            cluster.waive(Waiver.of(isSet("--force"), isSet("--raw")));
+            cluster.waive(
+                    given("--force") instanceof Force force ? force : Force.NONE, Boolean.TRUE.equals(given("--raw")));
             if (needsSync()) {
                 cluster.syncOnce();
             }

@@ -7,6 +7,7 @@ import dev.confab.cli.access.GrantTexts;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.checks.FlagWarnings;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.schema.Kinds;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.OptionMessage;
@@ -63,7 +64,11 @@ public final class Failure {
             case BREAKING_WRITE ->
                 problem.findings().stream()
                         .map(finding -> "\n  " + Escapes.line(finding.message()) + " [" + finding.code() + "]")
-                        .collect(Collectors.joining("", "nothing was written; correct this, or add --force:", ""));
+                        .collect(Collectors.joining(
+                                "",
+                                "nothing was written; correct this, or add --force=" + Force.textFor(problem.findings())
+                                        + ":",
+                                ""));
             case INVALID_VALUE -> invalid(problem, UnaryOperator.identity());
             default -> failure instanceof OptionMessage.Carrier options ? options.withFlags() : problem.detail();
         };

@@ -4,7 +4,7 @@ import dev.confab.cli.write.Written;
 import dev.confab.internal.api.message.RolloutMessages.StartedRollout;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
-import dev.confab.internal.checks.Code;
+import dev.confab.internal.findings.Code;
 import dev.confab.model.Finding;
 import java.util.HashSet;
 import java.util.List;

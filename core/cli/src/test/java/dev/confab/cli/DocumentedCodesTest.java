@@ -2,7 +2,7 @@ package dev.confab.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.confab.internal.checks.Code;
+import dev.confab.internal.findings.Code;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

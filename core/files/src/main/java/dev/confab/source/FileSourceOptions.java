@@ -2,6 +2,7 @@ package dev.confab.source;
 
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.FormatLimits;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.source.SourceOptions;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.SystemNamespaces;
@@ -77,7 +78,7 @@ public final class FileSourceOptions {
         private Duration goneAfter = Duration.ofSeconds(5);
         private Duration patience = Duration.ofMinutes(2);
         private boolean isEmptyAllowed;
-        private boolean isForced;
+        private Force force = Force.NONE;
         private Supplier<Optional<String>> gitRevision = Optional::empty;
         private @Nullable String author;
         private Consumer<SourceProblem> onProblem = problem -> {};
@@ -172,7 +173,17 @@ public final class FileSourceOptions {
          * each commit says so. By default the source reports them, and tries again when they or the cluster's values change.
          */
         public Builder force() {
-            isForced = true;
+            force = force.and(Force.ALL);
+            return this;
+        }
+
+        /**
+         * As {@link #force()}, but only for the refusals with those {@linkplain dev.confab.model.Finding#code codes}.
+         *
+         * @throws IllegalArgumentException if one is no code
+         */
+        public Builder force(String code, String... more) {
+            force = force.and(Force.of(code, more));
             return this;
         }
 
@@ -203,7 +214,7 @@ public final class FileSourceOptions {
                     new SourceOptions.Content(namespaces, mode, profiles, isEmptyAllowed),
                     new SourceOptions.Timing(interval, debounce, goneAfter, patience),
                     author,
-                    isForced,
+                    force,
                     gitRevision,
                     onProblem));
         }

@@ -13,7 +13,8 @@ public final class BreakingWriteException extends RuntimeException {
     public BreakingWriteException(List<Finding> findings) {
         super(findings.stream()
                 .map(finding -> "\n  " + finding.message() + " [" + finding.code() + "]")
-                .collect(Collectors.joining("", "nothing was written; correct this, or force the write:", "")));
+                .collect(Collectors.joining(
+                        "", "nothing was written; correct this, or force the write with the codes in brackets:", "")));
         this.findings = List.copyOf(findings);
     }
 

@@ -11,6 +11,7 @@ import dev.confab.cli.write.WriteOptions;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.AccessMessages.DenialView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.json.Members;
 import java.util.ArrayList;
@@ -130,7 +131,7 @@ abstract class AccessModeCommand extends PermissionCommand {
 
         @Override
         WriteView send(ClusterClient cluster, ApiRequest write) {
-            return super.send(cluster, write.forcedIf(isForced));
+            return super.send(cluster, write.forcedBy(isForced ? Force.ALL : Force.NONE));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.confab.cli.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.json.Json;
 import dev.confab.model.Condition;
 import java.net.URLEncoder;
@@ -22,7 +23,7 @@ public record ApiRequest(
     /** Segments that no proxy decodes, merges or drops. */
     private static final Pattern PLAIN = Pattern.compile("(?!\\.+$)[\\w.-]+");
 
-    private static final String FORCED = "force=true";
+    private static final String FORCE = "force=";
 
     /** Takes the path below {@code /v1}, and then the names in it, which are escaped. */
     public static ApiRequest of(String method, String operation, String... names) {
@@ -75,22 +76,28 @@ public record ApiRequest(
         return request;
     }
 
-    /** Returns this write, which no check refuses if that is true. */
-    public ApiRequest forcedIf(boolean isForced) {
-        return isForced() ? this : with("force", isForced);
+    /** Returns this write, which also overrules those refusals. */
+    public ApiRequest forcedBy(Force more) {
+        Force all = force().and(more.forNode());
+        List<String> others =
+                query.stream().filter(pair -> !pair.startsWith(FORCE)).toList();
+        return all.isNone()
+                ? this
+                : new ApiRequest(
+                        method,
+                        path,
+                        Stream.concat(others.stream(), Stream.of(FORCE + all.text()))
+                                .toList(),
+                        headers,
+                        body);
     }
 
-    boolean isForced() {
-        return query.contains(FORCED);
-    }
-
-    ApiRequest withoutForce() {
-        return new ApiRequest(
-                method,
-                path,
-                query.stream().filter(pair -> !pair.equals(FORCED)).toList(),
-                headers,
-                body);
+    Force force() {
+        return query.stream()
+                .filter(pair -> pair.startsWith(FORCE))
+                .map(pair -> Force.parse(pair.substring(FORCE.length())))
+                .findFirst()
+                .orElse(Force.NONE);
     }
 
     /** Returns this with the time that the node may wait for the cluster. */

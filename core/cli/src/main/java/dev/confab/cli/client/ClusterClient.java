@@ -31,6 +31,8 @@ import dev.confab.internal.api.message.ValueMessages.SchemaView;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.api.plan.ClusterReader;
+import dev.confab.internal.findings.Code;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.ReleasedText;
@@ -66,7 +68,8 @@ public final class ClusterClient implements ClusterReader {
     private final Endpoint endpoint;
     private final ConfabCommand program;
     private @Nullable Map<String, PublicSealKey> seals;
-    private Waiver waiver = Waiver.NONE;
+    private Force waiver = Force.NONE;
+    private Force repeatedWith = Force.NONE;
     private @Nullable HeadView lastHead;
     private boolean isSynced;
     private boolean hasWrittenSinceSync;
@@ -105,12 +108,14 @@ public final class ClusterClient implements ClusterReader {
     }
 
     /** From now on a write that is refused only for such findings is repeated by force. */
-    public void waive(Waiver findings) {
-        waiver = findings;
+    public void waive(Force given, boolean isRaw) {
+        waiver = isRaw ? given.and(Force.of(Code.PLACEHOLDER)) : given;
+        // --raw alone must work with nodes of 1.0.0. Its force overrules only what the node has just named.
+        repeatedWith = given.isNone() ? Force.ALL : waiver;
     }
 
     private boolean isWaived(ApiRequest request, Problem problem) {
-        return !request.isForced()
+        return !request.forcedBy(repeatedWith).force().equals(request.force())
                 && problem.type() == Problem.Type.BREAKING_WRITE
                 && problem.findings().stream().allMatch(waiver::covers);
     }
@@ -125,7 +130,7 @@ public final class ClusterClient implements ClusterReader {
         if (response.status() >= 400) {
             Problem problem = Problem.read(JsonObject.parse(response.text()));
             if (isWaived(request, problem)) {
-                return exchange(request.forcedIf(true));
+                return exchange(request.forcedBy(repeatedWith));
             }
             throw explained(problem);
         }
@@ -164,7 +169,9 @@ public final class ClusterClient implements ClusterReader {
     public DryRunView dryRun(ApiRequest write) {
         DryRunView answer = send(write.with("dryRun", true), DryRunView.class);
         Optional<Problem> refusal = answer.refusal().map(Problem::read).map(this::explained);
-        return refusal.filter(problem -> isWaived(write, problem)).isPresent() ? dryRun(write.forcedIf(true)) : answer;
+        return refusal.filter(problem -> isWaived(write, problem)).isPresent()
+                ? dryRun(write.forcedBy(repeatedWith))
+                : answer;
     }
 
     private Problem explained(Problem problem) {

@@ -3,6 +3,7 @@ package dev.confab.cli.client;
 import dev.confab.access.Credential;
 import dev.confab.cli.ConnectionSettings;
 import dev.confab.cli.ListenAddress;
+import dev.confab.cli.NodeTooOldException;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.TokenSource;
 import dev.confab.internal.api.ApiLimits;
@@ -76,7 +77,7 @@ public final class HttpEndpoint implements Endpoint {
         for (int attempt = 1; ; attempt++) {
             boolean isCapped = left.compareTo(ApiLimits.TIMEOUT_MAX) > 0;
             try {
-                return requireAnswer(request, sendToAnyRelease(request, isCapped ? ApiLimits.TIMEOUT_MAX : left));
+                return requireAnswer(request, sendOnce(request, isCapped ? ApiLimits.TIMEOUT_MAX : left));
             } catch (Problem e) {
                 Duration pause = FIRST_PAUSE.multipliedBy(1L << (Math.min(attempt, ATTEMPTS_MAX - 1) - 1));
                 left = Duration.ofNanos(untilNanos - System.nanoTime()).minus(pause);
@@ -110,8 +111,12 @@ public final class HttpEndpoint implements Endpoint {
                     "the node could not catch up with a leader in time; try again, or ask another node");
         } else if (response.status() == 503) {
             throw problemOf(response);
+        } else if (response.status() == 400
+                && ReleasedText.FORCE_WITHOUT_CODES.begins(problemOf(response).detail())) {
+            throw new NodeTooOldException("nothing was written: the node at " + url
+                    + " is too old for --force with codes; upgrade it, or overrule all refusals with a bare --force");
         } else if (isUnknownRequest(response)) {
-            throw new RefusedException(
+            throw new NodeTooOldException(
                     "the node at " + url + " is too old for this command: it does not know " + request
                             + " or one of its parameters; upgrade it to the release of this command, or check the path of the URL");
         }
@@ -139,12 +144,6 @@ public final class HttpEndpoint implements Endpoint {
             Thread.currentThread().interrupt();
             throw new Problem(Problem.Type.UNAVAILABLE, "the command was interrupted");
         }
-    }
-
-    /** A node of 0.10.0 knows {@code force} only for schemas, and has no other check that it would pass. */
-    private Response sendToAnyRelease(ApiRequest request, Duration time) {
-        Response response = sendOnce(request, time);
-        return request.isForced() && isUnknownRequest(response) ? sendOnce(request.withoutForce(), time) : response;
     }
 
     private Response sendOnce(ApiRequest request, Duration time) {

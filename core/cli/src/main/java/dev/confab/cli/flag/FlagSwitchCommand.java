@@ -4,7 +4,6 @@ import dev.confab.cli.Report;
 import dev.confab.cli.WarningFilter;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
-import dev.confab.cli.client.Waiver;
 import dev.confab.cli.read.LayerChoice;
 import dev.confab.cli.write.NamespaceWriteCommand;
 import dev.confab.cli.write.Written;
@@ -15,6 +14,7 @@ import dev.confab.internal.api.message.WriteMessages.ChangeBody;
 import dev.confab.internal.api.message.WriteMessages.ConditionBody;
 import dev.confab.internal.api.message.WriteMessages.TransactionBody;
 import dev.confab.internal.checks.OffFlags;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.time.Duration;
@@ -54,7 +54,7 @@ abstract class FlagSwitchCommand extends NamespaceWriteCommand {
     /** A text that is stored already is sent too, since that aborts a rollout of the flag. */
     final Written commit(ClusterClient cluster, SwitchWrite write, @Nullable Duration expiresAfter) {
         String key = write.key();
-        cluster.waive(Waiver.ALL); // for sealed texts; the node recognizes any other switch
+        cluster.waive(Force.ALL, false); // for sealed texts; the node recognizes any other switch
         List<ChangeBody> changes = new ArrayList<>();
         cluster.sealIfNeeded(namespace, Map.of(key, write.text()), false)
                 .checked(false)

@@ -7,6 +7,7 @@ import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.rollout.RolloutOptions;
 import dev.confab.cli.write.DryRunReport;
+import dev.confab.cli.write.ForceOption;
 import dev.confab.cli.write.WriteCommand;
 import dev.confab.cli.write.Written;
 import dev.confab.internal.api.Problem;
@@ -19,6 +20,8 @@ import dev.confab.internal.api.message.WriteMessages.PatchBody;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.api.plan.Safeguards;
 import dev.confab.internal.api.plan.SealedTexts;
+import dev.confab.internal.findings.Code;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
 import java.nio.file.Path;
@@ -54,11 +57,8 @@ public final class ApplyCommand extends WriteCommand {
     @Mixin
     private RolloutOptions options = new RolloutOptions();
 
-    @Option(
-            names = "--force",
-            description =
-                    "Write it even if it has values of an aborted rollout, or breaks a list, a flag, a secret or a rule.")
-    private boolean isForced;
+    @Mixin
+    private ForceOption force = new ForceOption();
 
     private SavedPlan plan = new SavedPlan("", Map.of(), List.of(), List.of(), Map.of(), List.of());
 
@@ -101,7 +101,7 @@ public final class ApplyCommand extends WriteCommand {
         cluster.sync();
         ApiRequest patch = writeOptions
                 .addTo(PlanFile.patch(steps == null ? plan : plan.withoutOrders()))
-                .forcedIf(isForced);
+                .forcedBy(forceOfWrite());
         Safeguards safeguards = new Safeguards(plan, cluster.rolloutsWithDigests());
         requireCurrent(cluster, safeguards, changed);
         if (steps != null || !plan.aborts().isEmpty() || !plan.leftToRollouts().isEmpty()) {
@@ -111,11 +111,11 @@ public final class ApplyCommand extends WriteCommand {
                 steps == null ? Optional.empty() : RolloutOrders.ahead(plan, cluster, program()::warn);
         plan.aborts().forEach(id -> abort(cluster, id));
         List<String> abortedValues = safeguards.abortedValues();
-        if (steps == null && !isForced && !abortedValues.isEmpty()) {
+        if (steps == null && !force.get().covers(Code.ABORTED_VALUE) && !abortedValues.isEmpty()) {
             throw new RefusedException(Stream.concat(
                             abortedValues.stream(),
                             Stream.of(
-                                    "no value was written; take these out of the files, roll them out with --steps, or give them to everybody with --force"))
+                                    "no value was written; take these out of the files, roll them out with --steps, or give them to everybody with --force=aborted-value"))
                     .toList());
         }
         Report report = steps == null || changed.isEmpty()
@@ -127,6 +127,11 @@ public final class ApplyCommand extends WriteCommand {
                                         patch.with("setByAll", wait.isGiven() && changed.isEmpty()), WriteView.class)))
                 : startRollout(cluster, rollout(steps, writeAhead(cluster, orders)));
         return report.with("", Json.object("aborts", plan.aborts().isEmpty() ? null : plan.aborts()));
+    }
+
+    /** The plan has judged the emergency steps, so a pipeline may give both commands the same codes. */
+    private Force forceOfWrite() {
+        return force.get().without(Code.EMERGENCY_STEP);
     }
 
     /** The cluster is asked again, since a rollout may have been aborted or a prefix sealed after the plan. */
@@ -188,7 +193,7 @@ public final class ApplyCommand extends WriteCommand {
         Map<String, CandidatesBody> values = new TreeMap<>();
         plan.namespaces()
                 .forEach((namespace, changes) -> values.put(namespace, new CandidatesBody(changes.newValues())));
-        return options.addTo(request("POST", "rollouts").with("fromPlan", true).forcedIf(isForced), values, given)
+        return options.addTo(request("POST", "rollouts").with("fromPlan", true).forcedBy(forceOfWrite()), values, given)
                 .ifUnchangedSince(position);
     }
 }

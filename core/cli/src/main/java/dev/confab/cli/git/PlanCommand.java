@@ -13,6 +13,7 @@ import dev.confab.cli.node.StatusReport;
 import dev.confab.cli.rollout.RolloutNotices;
 import dev.confab.cli.sealing.SealedOption;
 import dev.confab.cli.write.Approval;
+import dev.confab.cli.write.ForceOption;
 import dev.confab.cli.write.Preview;
 import dev.confab.cli.write.Written;
 import dev.confab.internal.api.Problem;
@@ -28,6 +29,7 @@ import dev.confab.internal.checks.OffFlags;
 import dev.confab.internal.directory.ConfigDirectory;
 import dev.confab.internal.directory.NamespaceFiles;
 import dev.confab.internal.directory.SchemaFile;
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.ReleasedText;
 import java.nio.file.Path;
@@ -41,6 +43,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -67,10 +70,8 @@ public final class PlanCommand extends ClusterCommand {
     @Option(names = "--prune", description = "Also remove the values and schemas that have no file.")
     private boolean isPruning;
 
-    @Option(
-            names = "--force",
-            description = "Also plan what a rollback or flag off took away, and what only apply --force writes.")
-    private boolean isForced;
+    @Mixin
+    private ForceOption force = new ForceOption();
 
     @Option(names = "--in", paramLabel = "PATH", description = "Only this namespace and those below it.")
     private @Nullable String path;
@@ -121,7 +122,12 @@ public final class PlanCommand extends ClusterCommand {
         files.requireNoUnquotedOff(cluster::readableRules);
         Map<String, Map<String, String>> rules = new TreeMap<>();
         files.rules().forEach((namespace, all) -> rules.put(namespace, SchemaFile.texts(all, Map.of())));
-        PlanBody body = new PlanBody(files.values(), rules, Optional.ofNullable(path), isPruning, isForced);
+        PlanBody body = new PlanBody(
+                files.values(),
+                rules,
+                Optional.ofNullable(path),
+                isPruning,
+                force.get().covers(Code.EMERGENCY_STEP));
         for (int attempt = 1; ; attempt++) {
             PlanView view = new Planner(body, cluster).plan();
             if (!view.refusals().isEmpty()) {
@@ -129,7 +135,9 @@ public final class PlanCommand extends ClusterCommand {
             }
             try {
                 DryRunView dryRun = withoutRepeats(
-                        cluster.dryRun(PlanFile.patch(view.plan()).forcedIf(isForced)), view.plan());
+                        cluster.dryRun(
+                                PlanFile.patch(view.plan()).forcedBy(force.get().without(Code.EMERGENCY_STEP))),
+                        view.plan());
                 warn(cluster, view);
                 dryRun.warnings().forEach(program()::warn);
                 if (dryRun.refusal().isPresent()) {
@@ -217,7 +225,9 @@ public final class PlanCommand extends ClusterCommand {
     private void warn(ClusterClient cluster, PlanView view) {
         SavedPlan plan = view.plan();
         view.warnings().forEach(program()::warn);
-        view.abortedValues().forEach(text -> program().warn(text + "; apply refuses that without --steps or --force"));
+        view.abortedValues()
+                .forEach(
+                        text -> program().warn(text + "; apply refuses that without --steps or --force=aborted-value"));
         for (String namespace : plan.changing(NamespacePatch::newValues)) {
             Map<String, String> changed = new TreeMap<>(files.values().getOrDefault(namespace, Map.of()));
             changed.keySet().retainAll(plan.values(namespace).keySet());

@@ -1,11 +1,11 @@
 package dev.confab.cli.sealing;
 
 import dev.confab.cli.WarningFilter;
-import dev.confab.cli.client.Waiver;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.checks.Found;
 import dev.confab.internal.checks.ParentRules;
 import dev.confab.internal.checks.TextCheck;
+import dev.confab.internal.findings.Force;
 import dev.confab.model.BreakingWriteException;
 import dev.confab.model.Finding;
 import java.util.ArrayList;
@@ -20,14 +20,14 @@ import java.util.function.Function;
 public final class PlaintextChecks {
 
     private final String namespace;
-    private final Waiver waiver;
+    private final Force waiver;
     private final WarningFilter filter;
     private final Consumer<String> warn;
     private final Map<String, String> values = new LinkedHashMap<>();
     private final List<Finding> refusals = new ArrayList<>();
     private boolean hasChange;
 
-    public PlaintextChecks(String namespace, Waiver waiver, WarningFilter filter, Consumer<String> warn) {
+    public PlaintextChecks(String namespace, Force waiver, WarningFilter filter, Consumer<String> warn) {
         this.namespace = namespace;
         this.waiver = waiver;
         this.filter = filter;

@@ -6,11 +6,12 @@ import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.TextInput;
 import dev.confab.cli.client.ClusterClient;
-import dev.confab.cli.client.Waiver;
 import dev.confab.cli.write.ForceOption;
 import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.ConfigFormatException;
+import dev.confab.internal.findings.Code;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.format.ForeignContent;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.layers.LayerList;
@@ -112,7 +113,7 @@ public final class SealCommand extends ProgramCommand {
     }
 
     private Sealer sealer(PublicSealKey sealTo) {
-        Waiver waiver = Waiver.of(force.isGiven(), raw.isGiven());
+        Force waiver = force.get().and(raw.isGiven() ? Force.of(Code.PLACEHOLDER) : Force.NONE);
         return new Sealer(
                 namespace, sealTo, new PlaintextChecks(namespace, waiver, raw.filter(), program()::warn), program());
     }

@@ -5,6 +5,7 @@ import dev.confab.cli.access.PermissionCommand;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.write.Approval;
+import dev.confab.cli.write.ForceOption;
 import dev.confab.cli.write.WriteOptions;
 import dev.confab.internal.api.message.AccessMessages.SealBody;
 import dev.confab.internal.api.message.AccessMessages.SealOutcome;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -45,8 +45,8 @@ final class SealingSetCommand extends PermissionCommand {
     @Mixin
     private WriteOptions writeOptions = new WriteOptions();
 
-    @Option(names = "--force", description = "Seal even if running readers lack the key; the history says so.")
-    private boolean isForced;
+    @Mixin
+    private ForceOption force = new ForceOption();
 
     /** The new private key fits no prefix yet. */
     @Override
@@ -70,7 +70,7 @@ final class SealingSetCommand extends PermissionCommand {
         SealOutcome report = cluster.send(
                 writeOptions
                         .addTo(ApiRequest.inNamespace("PUT", "sealing", prefix))
-                        .forcedIf(isForced)
+                        .forcedBy(force.get())
                         .withBody(body),
                 SealOutcome.class);
         String lack = "read this prefix and lack the key " + key.id()

@@ -1,21 +1,48 @@
 package dev.confab.cli.write;
 
 import dev.confab.cli.client.ApiRequest;
+import dev.confab.internal.findings.Force;
+import java.util.Map;
+import java.util.Stack;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** The option {@code --force} of the commands whose write a check may refuse. */
 public final class ForceOption {
 
     @Option(
             names = "--force",
-            description = "Write it even if it breaks a list, a flag, a secret or a rule; the history says so.")
-    private boolean isGiven;
+            arity = "0..1",
+            paramLabel = "CODES",
+            preprocessor = AttachedCodes.class,
+            description =
+                    "Overrule the refusals with those codes, as in --force=plaintext, or else all; the history says so.")
+    private Force force = Force.NONE;
 
-    public boolean isGiven() {
-        return isGiven;
+    /** Takes codes only after an equals sign, so that a bare {@code --force} may stand before an argument. */
+    static final class AttachedCodes implements IParameterPreprocessor {
+
+        @Override
+        @SuppressWarnings("JdkObsolete") // picocli's signature
+        public boolean preprocess(Stack<String> args, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+            try {
+                Force given = " ".equals(info.get("separator")) ? Force.ALL : Force.parse(args.pop());
+                option.setValue(given.and(option.getValue()));
+                return true;
+            } catch (IllegalArgumentException e) {
+                throw new ParameterException(command.commandLine(), "--" + e.getMessage(), e);
+            }
+        }
+    }
+
+    public Force get() {
+        return force;
     }
 
     public ApiRequest addTo(ApiRequest write) {
-        return write.forcedIf(isGiven);
+        return write.forcedBy(force);
     }
 }

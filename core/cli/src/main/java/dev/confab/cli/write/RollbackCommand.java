@@ -105,7 +105,7 @@ public final class RollbackCommand extends NamespaceWriteCommand {
                 "--yes",
                 Stream.concat(Stream.of(namespace), rules).toList());
         String save = ShellLine.of("confab schema", "--with-secrets", List.of(namespace)) + " > saved.schema";
-        String restore = ShellLine.of("confab schema set", "--force", List.of(namespace, "saved.schema"));
+        String restore = ShellLine.of("confab schema set", "--force=stored-value", List.of(namespace, "saved.schema"));
         boolean isWhole = keys.isEmpty() && lists.isEmpty();
         String again = isWhole
                 ? ShellLine.of("confab rollback", "--to " + ShellLine.of("", to), List.of(namespace))

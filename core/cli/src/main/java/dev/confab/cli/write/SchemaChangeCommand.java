@@ -40,7 +40,7 @@ abstract class SchemaChangeCommand extends NamespaceWriteCommand {
                 "  checkout.timeout: type=duration required min=1ms max=1m",
                 "  rule:pool: pool.min <= pool.max",
                 "",
-                "--force sets the rules even if stored values break them."
+                "--force=stored-value sets the rules even if stored values break them."
             })
     static final class SetRules extends SchemaChangeCommand {
 

@@ -1,5 +1,6 @@
 package dev.confab.internal.checks;
 
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.flags.FlagText;
 import dev.confab.internal.flags.FlagType;
 import dev.confab.internal.flags.Placeholder;

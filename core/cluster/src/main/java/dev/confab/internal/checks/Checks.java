@@ -1,5 +1,6 @@
 package dev.confab.internal.checks;
 
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
@@ -8,7 +9,9 @@ import dev.confab.model.Finding;
 import dev.confab.model.Outcome;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Checks {
 
-    /** How many findings one check gives; a last one says how many more there are. */
+    /** How many findings of one code a check gives; a last one says how many more there are. */
     static final int FINDINGS_MAX = 10;
 
     private static final List<Check> ALL = List.of(
@@ -105,10 +108,15 @@ public final class Checks {
                 .filter(finding -> !into.contains(finding))
                 .distinct()
                 .toList();
-        into.addAll(all.subList(0, Math.min(all.size(), FINDINGS_MAX)));
-        if (all.size() > FINDINGS_MAX) {
-            String code = all.get(FINDINGS_MAX).code();
-            into.add(new Finding(code, "and " + (all.size() - FINDINGS_MAX) + " more"));
-        }
+        // By code, or ten findings that are overruled could hide one that is not.
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        all.stream()
+                .filter(each -> counts.merge(each.code(), 1, Integer::sum) <= FINDINGS_MAX)
+                .forEach(into::add);
+        counts.forEach((code, count) -> {
+            if (count > FINDINGS_MAX) {
+                into.add(new Finding(code, "and " + (count - FINDINGS_MAX) + " more"));
+            }
+        });
     }
 }

@@ -1,5 +1,6 @@
 package dev.confab.internal.checks;
 
+import dev.confab.internal.findings.Code;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 package dev.confab.internal.checks;
 
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.text.ShellLine;

@@ -1,5 +1,6 @@
 package dev.confab.internal.checks;
 
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;

@@ -1,5 +1,6 @@
 package dev.confab.internal.checks;
 
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.schema.KeyChecks;
 import dev.confab.internal.schema.Schema;

@@ -1,6 +1,7 @@
 package dev.confab.internal.checks;
 
 import dev.confab.internal.checks.FutureFaults.Fault;
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.schema.Schema;
 import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.state.Cause;

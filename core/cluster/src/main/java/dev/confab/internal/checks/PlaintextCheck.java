@@ -1,5 +1,6 @@
 package dev.confab.internal.checks;
 
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.settings.HigherLayers;
 import dev.confab.internal.state.Command;

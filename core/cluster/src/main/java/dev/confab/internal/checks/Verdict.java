@@ -1,5 +1,6 @@
 package dev.confab.internal.checks;
 
+import dev.confab.internal.findings.Force;
 import dev.confab.model.BreakingWriteException;
 import dev.confab.model.Finding;
 import java.util.List;
@@ -13,7 +14,9 @@ import java.util.Optional;
  */
 public record Verdict(List<Finding> warnings, List<Finding> refusals) {
 
-    public Optional<RuntimeException> refusal() {
-        return refusals.isEmpty() ? Optional.empty() : Optional.of(new BreakingWriteException(refusals));
+    public Optional<RuntimeException> refusal(Force force) {
+        List<Finding> left =
+                refusals.stream().filter(each -> !force.covers(each)).toList();
+        return left.isEmpty() ? Optional.empty() : Optional.of(new BreakingWriteException(left));
     }
 }

@@ -1,7 +1,7 @@
 package dev.confab.internal.write;
 
-import dev.confab.internal.checks.Code;
 import dev.confab.internal.checks.Edits;
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.raft.BackupState;

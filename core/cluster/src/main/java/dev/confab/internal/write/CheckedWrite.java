@@ -2,12 +2,12 @@ package dev.confab.internal.write;
 
 import dev.confab.access.InvalidTokenException;
 import dev.confab.internal.checks.Checks;
-import dev.confab.internal.checks.Code;
 import dev.confab.internal.checks.Edits;
 import dev.confab.internal.checks.Encryption;
 import dev.confab.internal.checks.Reach;
 import dev.confab.internal.checks.Verdict;
 import dev.confab.internal.concurrent.Failures;
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Cause;
@@ -113,7 +113,7 @@ final class CheckedWrite {
             return;
         }
         reach = Checks.reach(state, command, checks.now());
-        boolean mayBeRefused = reach == Reach.REFUSES && !by.passesChecks();
+        boolean mayBeRefused = reach == Reach.REFUSES && !by.force().isAll();
         if (mayBeRefused && !claim.isSynced()) {
             sync();
             return;
@@ -128,7 +128,7 @@ final class CheckedWrite {
                 || NodeChecks.hasUncheckedValue(state, look.command())) {
             queue.takeTurn(claim);
         }
-        Optional<RuntimeException> breaking = verdict == null ? Optional.empty() : verdict.refusal();
+        Optional<RuntimeException> breaking = verdict == null ? Optional.empty() : verdict.refusal(by.force());
         if (breaking.isPresent()) {
             told.completeExceptionally(breaking.get());
         } else if (look.isPassed()) {

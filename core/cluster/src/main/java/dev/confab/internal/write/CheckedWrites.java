@@ -145,7 +145,7 @@ public final class CheckedWrites {
     }
 
     private boolean mayBeRefused(Claim claim) {
-        return !claim.by().passesChecks()
+        return !claim.by().force().isAll()
                 && Checks.reach(replica.state(), claim.command(), checks.now()) == Reach.REFUSES;
     }
 

@@ -1,6 +1,6 @@
 package dev.confab.internal.write;
 
-import dev.confab.internal.checks.Code;
+import dev.confab.internal.findings.Code;
 import dev.confab.model.Finding;
 import dev.confab.model.Outcome;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.confab.internal.write;
 
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.local.NodeThreads;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -8,15 +9,10 @@ import java.util.function.Predicate;
  * On whose behalf a node asks the leader for something, why, and with which token. Immutable.
  *
  * @param mayRead the namespaces that its warnings may name
- * @param passesChecks whether the findings of checks only warn: it is forced, or an undo
+ * @param force the findings of checks that only warn; all for an undo
  */
 public record Requester(
-        String author,
-        String reason,
-        BearerToken token,
-        Predicate<String> mayRead,
-        Origin origin,
-        boolean passesChecks) {
+        String author, String reason, BearerToken token, Predicate<String> mayRead, Origin origin, Force force) {
 
     /** Where a write comes from, which decides whose turns it waits for. */
     public enum Origin {
@@ -35,13 +31,13 @@ public record Requester(
         }
     }
 
-    /** Returns a copy whose writes no check refuses, and whose reason ends in {@code (forced)}. */
-    public Requester forced() {
-        return new Requester(author, (reason + " (forced)").strip(), token, mayRead, origin, true);
+    /** Returns a copy that overrules those refusals. If there are any, its reason ends in {@code (forced)}. */
+    public Requester forced(Force by) {
+        return by.isNone() ? this : new Requester(author, (reason + " (forced)").strip(), token, mayRead, origin, by);
     }
 
     /** Without a token, and for a member, which reads everything. */
     public Requester(String author, String reason) {
-        this(author, reason, BearerToken.NONE, namespace -> true, Origin.APPLICATION, false);
+        this(author, reason, BearerToken.NONE, namespace -> true, Origin.APPLICATION, Force.NONE);
     }
 }

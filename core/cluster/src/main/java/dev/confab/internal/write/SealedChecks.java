@@ -173,7 +173,8 @@ final class SealedChecks {
                 key,
                 rule.target(),
                 ReleasedText.NEEDS_DECRYPTION.text(),
-                came + ". A new rule can be set unchecked with force(), or confab schema set --force");
+                came
+                        + ". A new rule can be set unchecked with force(\"stored-value\"), or confab schema set --force=stored-value");
         if (unreadable.add(violation)) {
             found.add(violation);
         }

@@ -7,6 +7,7 @@ import dev.confab.access.InvalidTokenException;
 import dev.confab.access.PermissionDeniedException;
 import dev.confab.access.Right;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.gossip.transport.InMemoryNetwork;
 import dev.confab.internal.gossip.transport.Transport;
 import dev.confab.internal.gossip.transport.TransportOptions;
@@ -85,7 +86,7 @@ final class CallersTest {
 
     @Test
     void shouldNotShowAToken() {
-        assertThat(new Requester("bob", "", TOKEN, namespace -> true, Requester.Origin.REQUEST, false).toString())
+        assertThat(new Requester("bob", "", TOKEN, namespace -> true, Requester.Origin.REQUEST, Force.NONE).toString())
                 .doesNotContain(TOKEN.text());
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.internal.raft.Answer;
 import dev.confab.internal.raft.AppliedCommit;
@@ -144,7 +145,7 @@ final class TestWriters implements AutoCloseable {
 
         CompletableFuture<Outcome> force(Command command) {
             Requester by =
-                    new Requester("alice", "", BearerToken.NONE, any -> true, Requester.Origin.APPLICATION, true);
+                    new Requester("alice", "", BearerToken.NONE, any -> true, Requester.Origin.APPLICATION, Force.ALL);
             return writes.write(by, command, LONG);
         }
 

@@ -4,6 +4,7 @@ import static dev.confab.internal.write.TestWriters.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
@@ -311,7 +312,7 @@ final class TurnTest {
     }
 
     private static Requester requester(BearerToken token, Requester.Origin origin) {
-        return new Requester("bob", "", token, namespace -> true, origin, false);
+        return new Requester("bob", "", token, namespace -> true, origin, Force.NONE);
     }
 
     private static Command put(String... namespaces) {

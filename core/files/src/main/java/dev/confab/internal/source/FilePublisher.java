@@ -1,6 +1,7 @@
 package dev.confab.internal.source;
 
 import dev.confab.access.PermissionDeniedException;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seals;
@@ -284,7 +285,7 @@ public final class FilePublisher {
     private void write(Publication publication) {
         send(
                 publication,
-                () -> target.write(options.author(), publication.reason(), publication.command(), options.isForced()));
+                () -> target.write(options.author(), publication.reason(), publication.command(), options.force()));
     }
 
     private void send(Publication publication, Supplier<CompletableFuture<Outcome>> call) {
@@ -401,11 +402,12 @@ public final class FilePublisher {
                     Kind.REFUSED,
                     breaking.findings().stream()
                             .map(finding -> finding.message() + " [" + finding.code() + "]. ")
-                            .collect(
-                                    Collectors.joining(
-                                            "",
-                                            "nothing was published: ",
-                                            "The source tries again when the files or the cluster change; force() in its options publishes them as they are")));
+                            .collect(Collectors.joining(
+                                    "",
+                                    "nothing was published: ",
+                                    "The source tries again when the files or the cluster change; force(\""
+                                            + Force.textFor(breaking.findings()).replace(",", "\", \"")
+                                            + "\") in its options publishes them as they are")));
         } else if (failure instanceof PermissionDeniedException) {
             backOff(nowNanos);
             reports.report(Kind.REFUSED, failure.getMessage() + "; the source tries again by itself");

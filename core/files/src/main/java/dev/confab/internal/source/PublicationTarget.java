@@ -1,5 +1,6 @@
 package dev.confab.internal.source;
 
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.State;
@@ -31,7 +32,7 @@ public interface PublicationTarget {
      *
      * @param author null for the node itself
      */
-    CompletableFuture<Outcome> write(@Nullable String author, String reason, Command.Assign command, boolean isForced);
+    CompletableFuture<Outcome> write(@Nullable String author, String reason, Command.Assign command, Force force);
 
     /** Returns a future that completes once {@link #state} has each earlier write that will ever be committed. */
     CompletableFuture<Outcome> sync();

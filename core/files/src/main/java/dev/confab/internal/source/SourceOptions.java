@@ -2,6 +2,7 @@ package dev.confab.internal.source;
 
 import dev.confab.format.FormatLimits;
 import dev.confab.internal.access.ApiAccess;
+import dev.confab.internal.findings.Force;
 import dev.confab.model.ImportMode;
 import dev.confab.source.FileSourceOptions;
 import dev.confab.source.SourceProblem;
@@ -26,7 +27,7 @@ public record SourceOptions(
         Content content,
         Timing timing,
         @Nullable String author,
-        boolean isForced,
+        Force force,
         Supplier<Optional<String>> gitRevision,
         Consumer<SourceProblem> onProblem) {
 

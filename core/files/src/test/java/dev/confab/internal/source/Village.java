@@ -1,6 +1,7 @@
 package dev.confab.internal.source;
 
 import dev.confab.gossip.wire.Epoch;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Applied;
 import dev.confab.internal.state.BatchItem;
@@ -211,7 +212,7 @@ final class Village {
 
         @Override
         public CompletableFuture<Outcome> write(
-                @Nullable String author, String reason, Command.Assign command, boolean isForced) {
+                @Nullable String author, String reason, Command.Assign command, Force force) {
             CompletableFuture<Outcome> future = new CompletableFuture<>();
             if (failure != null) {
                 if (failure instanceof IndeterminateWriteException) {

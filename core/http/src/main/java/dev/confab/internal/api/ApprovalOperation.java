@@ -39,7 +39,7 @@ final class ApprovalOperation {
 
     static Record approve(Call call) {
         Query query = call.query();
-        if (query.is("force") || query.find("as").isPresent()) {
+        if (!query.force().isNone() || query.find("as").isPresent()) {
             throw new IllegalArgumentException(
                     "an approval takes neither force nor as, since the proposer has not agreed to them; forcing needs WRITE");
         }

@@ -405,7 +405,7 @@ final class Call {
                         query.find("because").orElse(""),
                         deadline,
                         new AuthorAccess.Rights(caller.ownsNode(), this::mayRead));
-        return query.is("force") ? author.force() : author;
+        return AuthorAccess.AUTHOR.get().forced(author, query.force());
     }
 
     /** The upload does not count towards the timeout. */

@@ -2,6 +2,7 @@ package dev.confab.internal.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.text.ReleasedText;
 import dev.confab.model.Token;
@@ -127,6 +128,13 @@ final class Query {
             throw new IllegalArgumentException(name + " must be true or false, was " + JsonObject.quoted(text));
         }
         return !text.equalsIgnoreCase("false");
+    }
+
+    /** The parameter {@code force}; the name alone means true. */
+    Force force() {
+        return find("force")
+                .map(text -> text.isEmpty() ? Force.ALL : Force.parse(text))
+                .orElse(Force.NONE);
     }
 
     <E extends Enum<E>> E choice(String name, Class<E> type) {

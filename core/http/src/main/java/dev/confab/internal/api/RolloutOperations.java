@@ -17,7 +17,7 @@ import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.RolloutMessages.RolloutNotice;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
 import dev.confab.internal.api.message.RolloutMessages.StartedRollout;
-import dev.confab.internal.checks.Code;
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.internal.history.Comparisons;
 import dev.confab.internal.http.Response;

@@ -8,6 +8,7 @@ import dev.confab.internal.api.message.BrowseMessages.DescriptionBody;
 import dev.confab.internal.api.message.ValueMessages.SchemaView;
 import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.api.message.WriteMessages.RulesBody;
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.schema.DescriptionEdit;
 import dev.confab.internal.schema.Descriptions;
 import dev.confab.internal.schema.Schema;
@@ -47,9 +48,9 @@ final class SchemaOperations {
         long revision = Conditions.of(call).revision().orElse(call.state().revision());
         Rule[] wanted = wanted(
                 isReplacing ? List.of() : call.state().schemaOf(namespace).rules(), body.rules());
-        boolean isForced = call.query().is("force");
+        boolean isForced = call.query().force().covers(Code.STORED_VALUE);
         ConfigSchema checked = call.author().schema(namespace).ifRevision(revision);
-        ConfigSchema schema = isForced ? checked.force() : checked;
+        ConfigSchema schema = isForced ? checked.force(Code.STORED_VALUE.text()) : checked;
         if (!write.isDryRun()) {
             SchemaChange change = schema.replace(wanted).join();
             return (isForced ? write.withBreaches(change.breaches()) : write).answer(change.outcome());

@@ -6,6 +6,7 @@ import dev.confab.Rollback;
 import dev.confab.Rollout;
 import dev.confab.Transaction;
 import dev.confab.internal.access.ApiAccess;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.state.Command;
 import dev.confab.model.Outcome;
 import java.time.Duration;
@@ -32,6 +33,8 @@ public interface AuthorAccess {
      * @param deadline null for the node's
      */
     Author forCall(Author author, String reason, @Nullable Duration deadline, Rights rights);
+
+    Author forced(Author author, Force force);
 
     /** Returns an author whose writes no check refuses, and which do not count as forced. */
     Author forUndo(Author author);

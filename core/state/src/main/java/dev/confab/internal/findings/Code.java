@@ -1,4 +1,4 @@
-package dev.confab.internal.checks;
+package dev.confab.internal.findings;
 
 import dev.confab.model.Finding;
 import java.util.Locale;
@@ -29,11 +29,19 @@ public enum Code {
     LOWERED_LIMIT,
     ROLLBACK,
     NOT_BACKED_UP,
-    NOT_CHECKED;
+    NOT_CHECKED,
+    EMERGENCY_STEP,
+    STORED_VALUE,
+    ABORTED_VALUE;
 
     /** As in {@code broken-list}. */
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Whether a node may refuse a request for it. The others are judged by the command line, or where a file is read. */
+    boolean isOfNode() {
+        return this != ABORTED_VALUE;
     }
 
     public Finding finding(String message) {
