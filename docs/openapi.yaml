@@ -529,7 +529,7 @@ paths:
     post:
       operationId: approveProposal
       summary: Removes another person's proposal for that prefix, and writes its stored values and timing with the node's certificate.
-      description: Needs READ on its namespaces and SCHEMA on their proposals. It writes at most once, and refuses force and as.
+      description: Needs READ on its namespaces and SCHEMA on their proposals. It writes at most once, and refuses force and as. It overrules only the refusals whose codes the proposal asks for; a dry run has them as findings.
       parameters: [{$ref: '#/components/parameters/namespaceName'},
                    {name: id, in: query, required: true, schema: {type: string}, description: The 16 hex digits of its key.},
                    {name: revision, in: query, required: true, schema: {$ref: '#/components/schemas/Revision'}, description: In which it was stored.},

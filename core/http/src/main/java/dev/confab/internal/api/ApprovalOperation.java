@@ -8,22 +8,27 @@ import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.TransactionBody;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.state.NameRules;
+import dev.confab.model.Finding;
 import dev.confab.model.Limit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Writes a proposal with the node's certificate once a second person approves it. Used once.
  *
  * <p>The approver's token first removes the proposal, which only one of several approvers can do. So it is written at most once, and the
- * removal proves who approved.
+ * removal proves who approved. The write overrules only the refusals whose codes the proposal asks for.
  */
 final class ApprovalOperation {
     /** Begins the reason of the removal. The console's {@code views/proposal-end.js} recognizes it. */
     private static final String APPROVED = "Approved for the node to write";
+
+    /** A forced write appends this to its reason. */
+    private static final int FORCED_MARK_BYTES = " (forced)".length();
 
     private final Call call;
     private final Proposal proposal;
@@ -41,7 +46,7 @@ final class ApprovalOperation {
         Query query = call.query();
         if (!query.force().isNone() || query.find("as").isPresent()) {
             throw new IllegalArgumentException(
-                    "an approval takes neither force nor as, since the proposer has not agreed to them; forcing needs WRITE");
+                    "an approval takes neither force nor as, since the proposer has not agreed to them; the proposal itself can ask for codes");
         }
         String prefix = Call.namespace(query.part("namespace"));
         if (call.approvals().prefixes().isEmpty()) {
@@ -107,7 +112,30 @@ final class ApprovalOperation {
             return now;
         }
         DryRunView later = (DryRunView) writeValues(true, base);
-        return mode() == Mode.SCHEDULED && later.accepted() ? now : later;
+        return mode() == Mode.SCHEDULED && later.accepted() ? withOverruled(now, later) : later;
+    }
+
+    /** The approver must also see what is overruled only at the time of the schedule. */
+    private DryRunView withOverruled(DryRunView now, DryRunView later) {
+        List<Finding> findings = Stream.concat(
+                        now.findings().stream(), later.findings().stream().filter(content.force()::covers))
+                .distinct()
+                .toList();
+        return new DryRunView(
+                now.accepted(),
+                now.revision(),
+                now.position(),
+                now.differences(),
+                now.refusal(),
+                now.denial(),
+                now.mayBeDenied(),
+                now.plan(),
+                now.endedTemporaryValues(),
+                now.abortedRollouts(),
+                now.openRollouts(),
+                now.breaches(),
+                findings.stream().map(Finding::message).toList(),
+                findings);
     }
 
     private void removeProposal(String base) {
@@ -152,9 +180,17 @@ final class ApprovalOperation {
     }
 
     private Record asNode(boolean isDryRun, Map<String, String> headers, Function<Call, Record> operation) {
+        long bytesMax = call.state().settings().limits().max(Limit.REASON_BYTES);
         String reason = NameRules.cutToBytes(
-                proposal.reason(), call.state().settings().limits().max(Limit.REASON_BYTES));
-        return call.nested(writer, Map.of("because", reason, "dryRun", String.valueOf(isDryRun)), headers, operation);
+                proposal.reason(), content.force().isNone() ? bytesMax : bytesMax - FORCED_MARK_BYTES);
+        Map<String, String> parameters = Map.of(
+                "because",
+                reason,
+                "dryRun",
+                String.valueOf(isDryRun),
+                "force",
+                content.force().text());
+        return call.nested(writer, parameters, headers, operation);
     }
 
     private List<ConditionBody> unchangedSince(String position) {

@@ -6,6 +6,7 @@ import dev.confab.internal.api.message.RolloutMessages.RolloutBody;
 import dev.confab.internal.api.message.WriteMessages.ChangeBody;
 import dev.confab.internal.api.message.WriteMessages.ConditionBody;
 import dev.confab.internal.api.message.WriteMessages.TransactionBody;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.state.ListKeys;
 import dev.confab.internal.state.seal.Prefixes;
@@ -30,16 +31,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param targets all namespaces that it names
  * @param orders the new order of keys, by namespace
+ * @param force the refusals that its approval overrules; never all
  */
 record ProposedChanges(
         Set<String> targets,
         List<ChangeBody> changes,
         Map<String, List<String>> orders,
-        ProposedChanges.Timing timing) {
+        ProposedChanges.Timing timing,
+        Force force) {
     private static final int BYTES_MAX = 1024 * 1024;
     private static final int CHANGES_MAX = 1024;
     private static final int NAMESPACES_MAX = 20;
     private static final int TIMING_CHARS_MAX = 200;
+    private static final String FORMAT_RULE = "be JSON of format 1, or of format 2 if it asks for force";
     private static final Pattern MASK = Pattern.compile("\u2022{6}|<(hidden|sealed)(-\\d+)?>");
 
     enum Mode {
@@ -56,10 +60,10 @@ record ProposedChanges(
     static ProposedChanges parse(String text, String prefix) {
         check(text.getBytes(StandardCharsets.UTF_8).length <= BYTES_MAX, "have at most 1 MiB");
         Map<?, ?> json = json(text);
-        check(
-                String.valueOf(json.get("format")).equals("1") && !(json.get("format") instanceof String),
-                "be JSON of format 1");
-        Map<?, ?> parts = object(json.get("namespaces"), "be JSON of format 1");
+        boolean isForced = json.containsKey("force");
+        Object format = json.get("format");
+        check(String.valueOf(format).equals(isForced ? "2" : "1") && !(format instanceof String), FORMAT_RULE);
+        Map<?, ?> parts = object(json.get("namespaces"), FORMAT_RULE);
         check(parts.size() <= NAMESPACES_MAX, "change at most " + NAMESPACES_MAX + " namespaces");
         Set<String> targets = new TreeSet<>();
         List<ChangeBody> changes = new ArrayList<>();
@@ -77,7 +81,8 @@ record ProposedChanges(
         });
         int count = changes.size() + orders.size();
         check(count > 0 && count <= CHANGES_MAX, "have 1 to " + CHANGES_MAX + " changes, but this one has " + count);
-        var proposed = new ProposedChanges(targets, changes, orders, timing(json.get("timing")));
+        Force force = isForced ? force(json.get("force")) : Force.NONE;
+        var proposed = new ProposedChanges(targets, changes, orders, timing(json.get("timing")), force);
         check(
                 proposed.timing.mode != Mode.TEMPORARY || changes.stream().allMatch(proposed::canBeTemporary),
                 "have no removal among temporary values");
@@ -143,7 +148,7 @@ record ProposedChanges(
         try {
             return JsonObject.parse(text, ApiLimits.BODY_VALUES_MAX).members();
         } catch (IllegalArgumentException e) {
-            throw malformed("be JSON of format 1");
+            throw malformed(FORMAT_RULE);
         }
     }
 
@@ -159,6 +164,19 @@ record ProposedChanges(
             return keys.stream().map(String.class::cast).toList();
         }
         throw malformed("have only keys in an order");
+    }
+
+    private static Force force(@Nullable Object json) {
+        String rule = "have only codes of refusals as its force";
+        List<?> codes = json instanceof List<?> list ? list : List.of();
+        try {
+            return codes.stream()
+                    .map(code -> Force.of(String.valueOf(code)))
+                    .reduce(Force::and)
+                    .orElseThrow(() -> malformed(rule));
+        } catch (IllegalArgumentException e) {
+            throw malformed(rule);
+        }
     }
 
     private static Timing timing(@Nullable Object given) {

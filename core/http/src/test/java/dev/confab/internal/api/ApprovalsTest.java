@@ -213,6 +213,12 @@ final class ApprovalsTest {
                 "not json",
                 "{'format':2,'namespaces':{'NS':{'values':{'a':'2'}}}}",
                 "{'format':1,'namespaces':{}}",
+                "{'format':1,'namespaces':{'NS':{'values':{'a':'2'}}},'force':['flag-type']}",
+                "{'format':2,'namespaces':{'NS':{'values':{'a':'2'}}},'force':true}",
+                "{'format':2,'namespaces':{'NS':{'values':{'a':'2'}}},'force':'flag-type'}",
+                "{'format':2,'namespaces':{'NS':{'values':{'a':'2'}}},'force':[]}",
+                "{'format':2,'namespaces':{'NS':{'values':{'a':'2'}}},'force':['true']}",
+                "{'format':2,'namespaces':{'NS':{'values':{'a':'2'}}},'force':['flag-type','no-such-code']}",
                 "{'format':1,'namespaces':{'prod/other':{'values':{'a':'2'}}}}",
                 "{'format':1,'namespaces':{'.confab/schema/NS':{'values':{'a':'2'}}}}",
                 "{'format':1,'namespaces':{'NS':{'values':{'a':2}}}}",
@@ -245,6 +251,54 @@ final class ApprovalsTest {
         approve(bob, "").is("422 breaking-write");
         approve(bob, "&force=true").is("400 bad-request");
         assertThat(value("l%5B0%5D")).isEqualTo("x");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{'mode':'temporary'}", "{'mode':'scheduled','at':'TOMORROW'}", ROLLOUT})
+    void shouldOverruleTheCodesThatTheProposerAskedFor(String timing) {
+        voter.map(target).put("flags.login", "true").join();
+        String tomorrow = Instant.now().plus(Duration.ofDays(1)).toString();
+        proposeForced("{'values':{'flags.login':'flase'}}", timing.replace("TOMORROW", tomorrow), "flag-type");
+        assertThat(codesOfDryRun()).containsExactly("flag-type");
+
+        approve(bob, "").is("200");
+
+        String path =
+                timing.equals(ROLLOUT) ? "rollouts" : timing.contains("scheduled") ? "pending" : "history/" + target;
+        assertThat(ann.send("GET " + path).text()).contains("(revision " + revision + ") of user:dev. why (forced)");
+    }
+
+    @Test
+    void shouldRefuseWhatTheCodesOfAProposalDoNotCover() {
+        voter.map(target).put("flags.login", "true").join();
+        proposeForced("{'values':{'flags.login':'flase','b':'{cipher}x'}}", "{}", "flag-type");
+
+        assertRefused(bob, "[sealed-text]");
+        approve(bob, "&force=sealed-text").is("400 bad-request");
+    }
+
+    @Test
+    void shouldShowWhatIsOverruledOnlyAtTheTimeOfASchedule() {
+        served.admin
+                .send("POST transactions {'changes':[{'namespace':'" + target
+                        + "','key':'flags.login','value':'true'}]," + "'effectiveAt':'"
+                        + Instant.now().plus(Duration.ofHours(1)) + "'}")
+                .is("200");
+        proposeForced("{'values':{'flags.login':'flase'}}", "{}", "flag-type");
+        assertThat(codesOfDryRun()).doesNotContain("flag-type");
+
+        proposeForced("{'values':{'flags.login':'flase'}}", tomorrow(), "flag-type");
+
+        assertThat(codesOfDryRun()).contains("flag-type");
+    }
+
+    @Test
+    void shouldLeaveRoomInALongReasonToSayThatItWasForced() {
+        store(dev, "x".repeat(1000) + "&expiresAfter=1h", forcedText(A_IS_2, "{}", "flag-type"));
+
+        approve(bob, "").is("200");
+
+        assertThat(lastCommit(target).text("reason")).endsWith("x (forced)");
     }
 
     @Test
@@ -341,6 +395,22 @@ final class ApprovalsTest {
 
     private void propose(ApiClient proposer, String part, String timing) {
         store(proposer, "&expiresAfter=1h", text(part, timing));
+    }
+
+    private String forcedText(String part, String timing, String code) {
+        return text(part, timing).replace("'format':1", "'format':2,'force':['" + code + "']");
+    }
+
+    private void proposeForced(String part, String timing, String code) {
+        store(dev, "&expiresAfter=1h", forcedText(part, timing, code));
+    }
+
+    private List<String> codesOfDryRun() {
+        Answer tried = approve(bob, "&dryRun=true").is("200");
+        assertThat(tried.text()).contains("\"accepted\":true");
+        return tried.json().objects("findings").stream()
+                .map(one -> one.text("code"))
+                .toList();
     }
 
     private void store(ApiClient proposer, String parameters, String text) {
