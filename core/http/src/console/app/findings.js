@@ -24,9 +24,12 @@ const ADVICE = {
 /** A clause or a remark that names a command or one of its options. */
 const FOR_A_SHELL = / \((see )?confab [^)]*\)|; [^;]*(\bconfab [a-z]| --[a-z])[^;]*/g;
 
+/** @param {{code?: string, message: string}} finding */
+export const findingText = ({ code = '', message }) => (Object.hasOwn(ADVICE, code) ? message.replace(FOR_A_SHELL, '') : message);
+
 /** @param {'bad' | 'warn'} tone @param {{code?: string, message: string}} finding */
 export function findingNote(tone, { code = '', message }) {
     const advice = Object.hasOwn(ADVICE, code) && ADVICE[code];
-    const text = advice ? message.replace(FOR_A_SHELL, '') : message;
+    const text = findingText({ code, message });
     return note(tone, tone === 'bad' ? `Refused: ${text} [${code}]` : text, advice && muted(advice));
 }

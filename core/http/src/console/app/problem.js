@@ -1,4 +1,4 @@
-// Failures of the API in a user's words, with the next step. They are chosen by type and members, never by the node's text.
+// Failures of the API in a user's words, with the next step. They are chosen by type and members, not by the node's text.
 
 export const IF_IT_LASTS = 'If it lasts, tell the cluster’s operators.';
 
@@ -23,6 +23,12 @@ const LIMITS = {
     PENDING: ['The cluster', 'temporary values and scheduled changes', 'Cancel some under Pending, or save now and for good.'],
 };
 
+/** Only this text tells that a node of 1.0.0 has refused codes: ReleasedText.FORCE_WITHOUT_CODES. */
+const FORCE_WITHOUT_CODES = 'force must be true or false';
+
+const TOO_OLD_FOR_CODES =
+    'This node is too old to overrule single refusals, so nothing is forced. Correct the change, or ask the cluster’s operators to upgrade the node.';
+
 const DAY_MILLIS = 86_400_000;
 
 /** @param {Api['Problem']} refusal */
@@ -46,6 +52,7 @@ const WORDS = {
         right && !principal?.startsWith('token:')
             ? `${principal} needs ${right} on ${namespace === '*' ? 'everything' : namespace}; ask an administrator.`
             : detail,
+    'bad-request': ({ detail }) => (detail.startsWith(FORCE_WITHOUT_CODES) ? TOO_OLD_FOR_CODES : detail),
     conflict: changedMeanwhile,
     'precondition-failed': changedMeanwhile,
     'other-epoch': () => 'The cluster was restored from a backup meanwhile. Check this page, and try again.',
@@ -59,6 +66,9 @@ const WORDS = {
 
 /** A refusal by the API; of the type `lost` if no answer of it has arrived. */
 export class Problem extends Error {
+    /** What a breaking write would break. @type {Api['Findings']} */
+    findings = [];
+
     /** @param {string} type @param {string} text @param {number} [changedAt] in a conflict with a namespace, the revision of its change */
     constructor(type, text, changedAt) {
         super(text);
@@ -69,7 +79,9 @@ export class Problem extends Error {
     /** @param {Api['Problem']} json */
     static of(json) {
         const type = json.type.replace(/.*:/, '');
-        return new Problem(type, WORDS[type]?.(json) ?? json.detail, json.key || json.limit ? undefined : json.actual);
+        const problem = new Problem(type, WORDS[type]?.(json) ?? json.detail, json.key || json.limit ? undefined : json.actual);
+        problem.findings = json.findings ?? [];
+        return problem;
     }
 
     /** @param {number} [status] of something between the browser and the node */

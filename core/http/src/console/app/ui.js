@@ -43,15 +43,6 @@ export const field = (label, input) => h('label', { class: 'field' }, label, h('
 /** @param {string} label @param {import('preact').TextareaHTMLAttributes<HTMLTextAreaElement>} input */
 export const area = (label, input) => h('label', { class: 'field' }, label, h('textarea', { spellcheck: false, ...input }));
 
-/** @param {boolean} checked @param {(isOn: boolean) => void} onChange */
-export const forceBox = (checked, onChange) =>
-    h(
-        'label',
-        null,
-        h('input', { type: 'checkbox', checked, onChange: () => onChange(!checked) }),
-        'Force it, although a check refuses it',
-    );
-
 /** For a field that refuses a text of only spaces. */
 export const NOT_BLANK = { pattern: '.*\\S.*', title: 'More than spaces' };
 

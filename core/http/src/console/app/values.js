@@ -85,20 +85,24 @@ export const keyName = (key) =>
         marked(key).map((part) => (typeof part === 'string' ? breakable(part, '.') : part)),
     );
 
-const WHO_CAN_FORCE = 'Only somebody with WRITE can force this, when they save it from their draft or approve it.';
+const HOW_TO_FORCE = 'To force this, tick “Force it” in a draft, and save or propose that.';
 
 /**
  * What stands against a write, and what it would end.
- * @param {Api['Tried']} tried @param {{mayForce?: boolean, isForced?: boolean}} options `mayForce` if the page offers that
+ * @param {Api['Tried']} tried
+ * @param {{mayForce?: boolean, isForced?: boolean, asked?: string[]}} options `mayForce` if the page offers that. `askedForce` shows the
+ *   findings of the codes that a proposal has `asked` for
  */
-export function verdict(tried, { mayForce, isForced } = {}) {
+export function verdict(tried, { mayForce, asked = [], isForced = asked.length > 0 } = {}) {
     const refusal = tried.denial ?? tried.refusal;
     const codes = new Map(tried.findings?.map(({ code, message }) => [message, code]));
     return all(
         refusal?.findings?.map((finding) => findingNote('bad', finding)) ??
             (refusal ? note('bad', Problem.of(refusal).message) : !isForced && note('good', 'The schema and the limits accept this.')),
-        refusal?.findings && !mayForce && muted(WHO_CAN_FORCE),
-        tried.warnings?.map((message) => findingNote('warn', { code: codes.get(message), message })),
+        refusal?.findings && !mayForce && muted(HOW_TO_FORCE),
+        tried.warnings
+            ?.filter((message) => !asked.includes(codes.get(message) ?? ''))
+            .map((message) => findingNote('warn', { code: codes.get(message), message })),
         tried.abortedRollouts.map(({ id, author }) =>
             note('warn', 'This aborts ', link(`rollout ${id}`, 'rollout', { id }), ` of ${author}.`),
         ),

@@ -2,17 +2,18 @@
 import { send } from './api.js';
 import { isEmpty } from './changes.js';
 import { namespacesOf, valuesOf } from './draft.js';
+import { forceParameter } from './force.js';
 import { save } from './save.js';
 
 /** @typedef {import('./draft.js').Change} Change */
 /** @typedef {import('./timing.js').Timing} Timing */
-/** @typedef {Api['Tried'] & {force?: true}} Shown a dry run, with `force` if it was forced */
+/** @typedef {Api['Tried'] & {force?: string[]}} Shown a dry run, with the codes that it overruled */
 
 /**
  * @param {object} write
  * @param {Change[]} write.list
  * @param {Timing} write.timing
- * @param {Shown} write.tried its dry run. The write is forced if that was, and fails if it could abort other rollouts than that
+ * @param {Shown} write.tried its dry run. The write overrules the same codes, and fails if it could abort other rollouts than that
  * @param {string} [write.guard] for an approval, the claim's namespace. The write fails if that has changed
  * @param {string} [write.orderReason] for an order that is stored ahead of the values
  * @param {(text: string) => void} report
@@ -36,7 +37,7 @@ export async function saveChanges({ list, timing, tried, guard, orderReason = ti
             ? { path: 'rollouts', body: rollout(list, timing, guard), ifMatch: position }
             : { path: 'transactions', body: { ...transaction(list, timing), conditions: conditions() } };
     const { namespace } = tried.differences.find((difference) => !isEmpty(difference)) ?? list[0];
-    return save({ ...write, query: { force: tried.force }, namespace, reason: timing.reason }, report);
+    return save({ ...write, query: { force: forceParameter(tried.force) }, namespace, reason: timing.reason }, report);
 }
 
 /** @param {Timing} timing */

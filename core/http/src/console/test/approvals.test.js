@@ -78,6 +78,31 @@ describe('required approvals', { timeout: 600_000 }, () => {
         assert.equal((await cluster.api(`GET history/${namespace}`)).commits.length, 2);
     });
 
+    test('shows the approver the codes that a proposal asks for, and forces those', async () => {
+        const { alice, bob } = people;
+        const namespace = 'prod/acme/forced';
+        await cluster.api(`PUT keys/${namespace}/pwd`, 'a');
+        await alice.open(`text?ns=${namespace}&format=properties`);
+        await alice.fill('Its own values', 'pwd=a${b}');
+        await alice.click('Add to the draft');
+        await alice.sees('[placeholder]');
+        assert.ok(await alice.control('Propose').isDisabled());
+        await alice.page.getByLabel(/^Force it.*: placeholder$/).check();
+        await alice.fill('Reason', 'It is meant');
+        await alice.inspect('proposed-force');
+        await alice.click('Propose');
+        await alice.sees('nobody can approve their own proposal', 'The proposer asks to force this');
+
+        await bob.open(alice.page.url().split('#/')[1]);
+        await bob.sees('The node writes this', /The proposer asks to force this.*the value of pwd.*\[placeholder]/);
+        await bob.inspect('asked-force-of-node');
+        await bob.click('Approve and save');
+
+        await bob.sees('Saved as');
+        assert.deepEqual(await stored(namespace), { pwd: 'a${b}' });
+        assert.match((await cluster.api(`GET history/${namespace}`)).commits[0].reason, /It is meant \(forced\)$/);
+    });
+
     test('says that nothing was written if the node got no further than the removal', async () => {
         const { alice } = people;
         const namespace = 'prod/acme/billing';

@@ -16,6 +16,7 @@ const hosts = (...items) => Object.fromEntries(items.map((item, i) => [`hosts[${
 const keys = (names) => Object.fromEntries([...names].map((name) => [name, '1']));
 const field = (label) => bob.page.getByRole('textbox', { name: label, exact: true });
 const hasFocus = (locator) => locator.and(bob.page.locator(':focus')).waitFor();
+const sentForces = () => [...new Set(bob.answers.flatMap(({ url }) => new URL(url).searchParams.getAll('force')))];
 
 async function editText(ns, edited) {
     await bob.open(`text?ns=${ns}&format=properties`);
@@ -196,8 +197,81 @@ describe('drafts', { timeout: 900_000 }, () => {
             await bob.page.waitForURL((url) => !url.hash.startsWith('#/draft'));
             const path = { 'At a time': 'pending', 'As a rollout': 'rollouts' }[mode] ?? `history/forced${i}`;
             assert.match(await cluster.answer(`GET ${path}`), new RegExp(`OPS-${i} \\(forced\\)`));
+            assert.deepEqual(sentForces(), ['flag-type']);
         });
     }
+
+    test('forces only the codes that it has shown', async () => {
+        await store('later/app', { 'flags.login': 'true', size: '1' });
+        await editText('later/app', (text) => text.replace('true', 'flase').replace('size=1', 'size=big'));
+        await bob.page.getByLabel(/^Force it.*: flag-type$/).check();
+        await bob.fill('Reason', 'OPS-5');
+        // The rule arrives between the preview and the save.
+        const addRule = (route) => cluster.api('PUT schemas/later', { rules: { size: 'type=integer' } }).then(() => route.continue());
+        await bob.page.route(/because=/, addRule, { times: 1 });
+
+        await bob.click('Save');
+
+        await bob.sees('nothing was written', /Refused: .*\[parent-rule]/);
+        assert.ok(await bob.control('Save').isDisabled());
+        assert.deepEqual(sentForces(), ['flag-type']);
+        assert.equal((await stored('later/app')).size, '1');
+        await bob.page.getByLabel(/^Force it.*: flag-type, parent-rule$/).check();
+        await save();
+        assert.deepEqual(sentForces(), ['flag-type', 'flag-type,parent-rule']);
+    });
+
+    test('forces nothing on a node that refuses codes', async () => {
+        await store('old', { 'flags.login': 'true' });
+        await editText('old', (text) => text.replace('true', 'flase'));
+        const json = { type: 'urn:confab:problem:bad-request', detail: 'force must be true or false, was "flag-type"' };
+        await bob.page.route(/force=flag-type/, (route) => route.fulfill({ status: 400, json }));
+
+        await bob.page.getByLabel('Force it').check();
+
+        await bob.sees('too old to overrule single refusals');
+        assert.ok(await bob.control('Save').isDisabled());
+        assert.deepEqual(sentForces(), ['flag-type']);
+    });
+
+    test('forces an approval by the codes of its proposal alone', async () => {
+        await store('coded/app', { 'flags.login': 'true', size: '1' });
+        await editText('coded/app', (text) => text.replace('true', 'flase').replace('size=1', 'size=big'));
+        await bob.page.getByLabel('Force it').check();
+        await bob.fill('Reason', 'OPS-8');
+        await bob.click('Propose');
+        await bob.sees(/The proposer asks to force this.*flags.login.*\[flag-type]/);
+        await bob.inspect('asked-force');
+
+        await cluster.api('PUT schemas/coded', { rules: { size: 'type=integer' } });
+        await bob.sees(/Refused: .*\[parent-rule]/);
+        assert.ok(await bob.control('Approve and save').isDisabled());
+        assert.equal(await bob.page.getByLabel('Force it').count(), 0);
+
+        await cluster.api('PUT schemas/coded', { rules: {} });
+        await bob.click('Approve and save');
+        await bob.sees('Saved as');
+        assert.match((await cluster.api('GET history/coded/app')).commits[0].reason, /OPS-8 \(forced\)$/);
+        assert.deepEqual(sentForces(), ['flag-type']);
+    });
+
+    test('offers no approval of a proposal that forces by anything but codes', async () => {
+        const namespaces = { wide: { values: { size: '1' } } };
+        for (const [i, [members, text]] of [
+            [{ force: true }, 'have only codes'],
+            [{ force: ['true'] }, 'have only codes'],
+            [{ force: [''] }, 'have only codes'],
+            [{ force: ['flag-type'], format: 1 }, 'be JSON of format 1'],
+            [{ force: ['no-such-code'] }, 'force takes the codes that a refusal names'],
+        ].entries()) {
+            const id = String(i).repeat(16);
+            await cluster.api(`PUT keys/proposals/wide/proposal-${id}-secret?expiresAfter=1h`, { format: 2, namespaces, ...members });
+            await bob.open(`proposal?prefix=wide&id=${id}`);
+            await bob.sees(text);
+            assert.equal(await bob.page.getByRole('button', { name: 'Approve and save', disabled: false }).count(), 0);
+        }
+        assert.deepEqual(sentForces(), ['no-such-code']);
+    });
 
     test('forces an approval', async () => {
         await store('asked', { 'flags.login': 'true' });
@@ -208,6 +282,7 @@ describe('drafts', { timeout: 900_000 }, () => {
         await bob.click('Approve and save');
         await bob.sees('Saved as');
         assert.match((await cluster.api('GET history/asked')).commits[0].reason, /OPS-9 \(forced\)$/);
+        assert.deepEqual(sentForces(), ['flag-type']);
     });
 
     test('edits, saves and undoes by keyboard alone', async () => {

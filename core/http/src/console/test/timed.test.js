@@ -174,13 +174,15 @@ describe('what happens later', { timeout: 600_000 }, () => {
         await alice.click('Show db.password');
         await alice.sees('hunter2');
 
-        const json = { type: 'urn:confab:problem:breaking-write', detail: 'A later change needs it' };
+        const findings = [{ code: 'pending-change', message: 'A later change needs it' }];
+        const json = { type: 'urn:confab:problem:breaking-write', detail: 'A later change needs it', findings };
         await alice.page.route(/pendingName=/, (route) => route.fulfill({ status: 422, json }), { times: 1 });
         await alice.click('Cancel', 'Confirm');
         await alice.page.getByLabel('Force it').check();
+        await alice.inspect('forced-cancellation');
         await alice.click('Confirm');
         await alice.page.getByText('will be dropped').waitFor({ state: 'detached' });
-        assert.match(alice.received, /pendingName=[^{]*force=true/);
+        assert.match(alice.received, /pendingName=[^{]*force=pending-change/);
     });
 
     test('keeps the dialog of a rollout that somebody ends, and shows its values', async () => {

@@ -22,12 +22,17 @@ const CLAIM_LIFETIME = '1h';
 /** @typedef {import('../timing.js').Timing} Timing */
 /** @typedef {(text: string) => void} Report */
 
-/** Returns the proposal's name. @param {string} id @param {import('../draft.js').Change[]} list @param {Timing} timing @param {Report} report */
-export async function propose(id, list, timing, report) {
+/**
+ * Returns the proposal's name.
+ * @param {string} id @param {import('../draft.js').Change[]} list
+ * @param {Timing & {force?: string[]}} terms with the codes that its approval is to overrule
+ * @param {Report} report
+ */
+export async function propose(id, list, { force = [], ...timing }, report) {
     const name = { prefix: commonPrefix(namespacesOf(list)), id };
     const namespace = homeOf(name.prefix);
     requireFuture(timing);
-    const value = toText(list, timing);
+    const value = toText(list, timing, force);
     fromText(value, name.prefix); // throws what the review would say
     refresh((await send('Head', 'head', { query: { sync: true } })).position); // this node may not know of a new seal
     await requireUnsealed([...namespacesOf(list), namespace]);
@@ -36,7 +41,7 @@ export async function propose(id, list, timing, report) {
     return name;
 }
 
-/** Writes what that dry run showed, or nothing. @param {Proposal} proposal @param {Api['Tried']} shown @param {Timing} timing @param {Report} report */
+/** Writes what that dry run showed, or nothing. @param {Proposal} proposal @param {import('../writes.js').Shown} shown @param {Timing} timing @param {Report} report */
 export async function approve(proposal, shown, timing, report) {
     requireFuture(timing);
     const unchanged = asPreviewed(proposal.list, shown.position);

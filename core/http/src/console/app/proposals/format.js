@@ -5,6 +5,12 @@ import { KEY, covers, root } from './names.js';
 
 const FORMAT = 1;
 
+/** Of a proposal with `force`. A console of 1.0.0 would let people approve it without showing them the codes, but refuses this format. */
+const FORCED_FORMAT = 2;
+
+/** The parameter `force` takes `true` for all codes. A node refuses a code that it does not know. */
+const CODE = /^(?!true$|false$)[a-z][a-z0-9-]{0,39}$/;
+
 const BYTES_MAX = 1024 * 1024;
 
 const CHANGES_MAX = 1024;
@@ -20,26 +26,31 @@ const RESERVED = '.confab';
 /** @typedef {import('../draft.js').Change} Change */
 /** @typedef {import('../timing.js').Timing} Timing */
 
-/** @param {Change[]} list @param {Timing} timing */
-export function toText(list, timing) {
+/** @param {Change[]} list @param {Timing} timing @param {string[]} force */
+export function toText(list, timing, force) {
     const parts = namespacesOf(list).map((namespace) => {
         const own = list.filter((change) => change.namespace === namespace);
         return [namespace, { values: valuesOf(own), order: own.find((change) => change.order)?.order }];
     });
     const { mode, duration, steps, observe, audience } = timing;
     const at = mode === 'scheduled' ? new Date(timing.at).toISOString() : '';
-    return JSON.stringify({
-        format: FORMAT,
+    const text = JSON.stringify({
+        ...(force.length > 0 ? { format: FORCED_FORMAT, force } : { format: FORMAT }),
         namespaces: Object.fromEntries(parts),
         timing: { mode, duration, at, steps, observe, audience },
     });
+    // A proposal's key is named like a secret, so the check for placeholders would refuse to store it.
+    return text.replaceAll('${', '\\u0024{');
 }
 
 /** Throws if it is malformed, without quoting it. The changes have no base. @param {string} text @param {string} prefix */
 export function fromText(text, prefix) {
     check(new Blob([text]).size <= BYTES_MAX, 'have at most 1 MiB');
     const json = parse(text);
-    check(isObject(json) && json.format === FORMAT && isObject(json.namespaces), `be JSON of format ${FORMAT}`);
+    check(
+        isObject(json) && json.format === ('force' in json ? FORCED_FORMAT : FORMAT) && isObject(json.namespaces),
+        `be JSON of format ${FORMAT}, or of format ${FORCED_FORMAT} if it asks for force`,
+    );
     const parts = Object.entries(json.namespaces);
     check(parts.length <= NAMESPACES_MAX, `change at most ${NAMESPACES_MAX} namespaces, but this one changes ${parts.length}`);
     const list = parts.flatMap(([namespace, part]) => {
@@ -48,7 +59,16 @@ export function fromText(text, prefix) {
         return changesOf(namespace, part);
     });
     check(list.length > 0 && list.length <= CHANGES_MAX, `have 1 to ${CHANGES_MAX} changes, but this one has ${list.length}`);
-    return { list, timing: timingOf(json.timing ?? {}) };
+    return { list, timing: timingOf(json.timing ?? {}), force: 'force' in json ? codesOf(json.force) : [] };
+}
+
+/** @param {unknown} json @returns {string[]} */
+function codesOf(json) {
+    check(
+        Array.isArray(json) && json.length > 0 && json.every((code) => typeof code === 'string' && CODE.test(code)),
+        'have only codes of refusals as its force',
+    );
+    return [...new Set(json)];
 }
 
 /** @param {string} namespace @param {unknown} part @returns {Change[]} */

@@ -36,7 +36,7 @@ export async function examine(name, position) {
     const isRemoved = stored.version === undefined;
     /** @type {Findings} */
     const closed = { state: stored.removal && isExpiry(stored.removal) ? 'expired' : 'closed' };
-    let proposal = { ...stored, list: /** @type {Change[]} */ ([]), timing: BLANK_TIMING };
+    let proposal = { ...stored, list: /** @type {Change[]} */ ([]), timing: BLANK_TIMING, force: /** @type {string[]} */ ([]) };
     try {
         proposal = { ...stored, ...fromText(stored.text, name.prefix) };
         const findings = isRemoved ? closed : await assess(proposal, atLeast).catch(invalid);

@@ -1,9 +1,13 @@
 // A write that is confirmed with a reason. The page owns the dialog, so it stays open if its row or button disappears.
 import { h, useState } from '../preact.js';
 import { refresh, send } from '../api.js';
+import { forceBox, forceParameter, withCodesOf } from '../force.js';
 import { Problem } from '../problem.js';
-import { Dialog, forceBox, reasonField, row } from '../ui.js';
+import { Dialog, reasonField, row } from '../ui.js';
 import { useWork } from '../work.js';
+
+/** The codes are those with which checks have refused the request. */
+const UNFORCED = { codes: /** @type {string[]} */ ([]), isOn: false };
 
 /**
  * @typedef {object} Request
@@ -25,7 +29,7 @@ import { useWork } from '../work.js';
 export function useConfirmation(page, title, obstacleTo) {
     const [typed, keep] = useWork(page, title, /** @type {{request?: Request, because: string}} */ ({ because: '' }));
     const [request, ask] = useState(typed.request);
-    const [force, setForce] = useState(/** @type {boolean | undefined} */ (undefined)); // offered once a check has refused it
+    const [force, setForce] = useState(UNFORCED);
     if (!request) {
         return [ask, null];
     }
@@ -33,16 +37,17 @@ export function useConfirmation(page, title, obstacleTo) {
     const onClose = () => {
         keep();
         ask(undefined);
-        setForce(undefined);
+        setForce(UNFORCED);
     };
     const onSubmit = async () => {
         const { path, method, query } = request;
+        const overruled = force.isOn ? force.codes : [];
         try {
-            refresh((await send('Written', path, { method, query: { ...query, because, force: force || undefined } })).position);
+            refresh((await send('Written', path, { method, query: { ...query, because, force: forceParameter(overruled) } })).position);
         } catch (error) {
             refresh();
-            if (Problem.is(error, 'breaking-write')) {
-                setForce(false);
+            if (error instanceof Problem && error.findings.length > 0) {
+                setForce({ codes: withCodesOf(overruled, error.findings), isOn: false });
             }
             throw Problem.isOutcomeUnknown(error)
                 ? new Error('It is unknown whether this was done. Close this: the page shows it as soon as a node answers.')
@@ -54,7 +59,7 @@ export function useConfirmation(page, title, obstacleTo) {
         { title: request.title, action: 'Confirm', onSubmit, onClose, isTyped: Boolean(because), obstacle: obstacleTo(request) },
         h('p', null, request.effect),
         reasonField(because, (text) => keep(text ? { request, because: text } : undefined)),
-        force !== undefined && row(forceBox(force, setForce)),
+        force.codes.length > 0 && row(forceBox(force.codes, force.isOn, (isOn) => setForce({ ...force, isOn }))),
     );
     return [ask, dialog];
 }

@@ -4,6 +4,7 @@ import { refresh, send } from '../api.js';
 import { Problem } from '../problem.js';
 import { useApi } from '../reading.js';
 import { differences, isEmpty } from '../changes.js';
+import { askedForce } from '../force.js';
 import { TimingFields } from '../timing.js';
 import { Form, all, loaded, muted, submit } from '../ui.js';
 import { verdict } from '../values.js';
@@ -11,7 +12,7 @@ import { showSaved, unchangedKeys, unseenInSecrets } from './preview.js';
 
 /** @param {{proposal: import('../proposals/state.js').Proposal, otherwise: (why: string) => Children}} props */
 export function NodeApproval({ proposal, otherwise }) {
-    const { prefix, id, revision, list, timing } = proposal;
+    const { prefix, id, revision, list, timing, force } = proposal;
     const query = { namespaceName: prefix, id, revision };
     const preview = useApi('Tried', 'approvals/-', { method: 'POST', query: { ...query, dryRun: true } });
     if (preview.error) {
@@ -29,7 +30,8 @@ export function NodeApproval({ proposal, otherwise }) {
         all(
             differences(shown.differences, preview.reveal, Infinity),
             unseenInSecrets(list, shown),
-            verdict(shown),
+            askedForce(force, [shown]),
+            verdict(shown, { asked: force }),
             !shown.refusal && unchangedKeys(list, shown),
             h('fieldset', { disabled: true, class: 'plain' }, h(TimingFields, { timing, setTiming: () => {} })),
             /** @type {{plan?: string[]}} */ (shown).plan?.map((line) => h('p', null, line)),

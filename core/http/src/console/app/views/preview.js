@@ -4,8 +4,9 @@ import { Problem } from '../problem.js';
 import { useApi } from '../reading.js';
 import { differences } from '../changes.js';
 import { namespacesOf, replacedBy, unitsOf } from '../draft.js';
+import { askedForce, forceBox, forceParameter, withCodesOf } from '../force.js';
 import { TimingFields } from '../timing.js';
-import { all, forceBox, go, loaded, muted, note, reasonField, row, some } from '../ui.js';
+import { all, go, loaded, muted, note, reasonField, row, some } from '../ui.js';
 import { hasUnseen } from '../unseen.js';
 import { isHidden, isSealed, keyName, value, verdict } from '../values.js';
 import { rollout, transaction } from '../writes.js';
@@ -17,36 +18,42 @@ const KEYS_MAX = 20;
 
 /**
  * Returns the dry run for now (`tried`), the one that `effects` draws (`shown`), and whether somebody with the right could save it.
- * If the user has chosen to force the write, `shown` says so, and `saveChanges` does it.
+ * `shown` has the codes that the user or the proposal overrules, and `saveChanges` sends them.
  * @param {Change[]} list @param {Timing} timing @param {(timing: Timing) => void} setTiming
- * @param {{isForOthers: boolean, rowsMax?: number}} options `isForOthers` if somebody else will save it, so that the user's missing grant is no fault
+ * @param {{isForOthers: boolean, asked?: string[], rowsMax?: number}} options `isForOthers` if somebody else will save it, so that the user's
+ *   missing grant is no fault. `asked` has the codes of a proposal; if there are any, the user can add none
  */
-export function usePreview(list, timing, setTiming, { isForOthers, rowsMax }) {
+export function usePreview(list, timing, setTiming, { isForOthers, asked, rowsMax }) {
     const isRollout = timing.mode === 'rollout';
     const isTemporary = timing.mode === 'temporary';
     const isLater = timing.mode === 'scheduled' && new Date(timing.at) > new Date() && list.some((change) => !change.order);
     // The choice to force is for these changes and this mode alone.
     const subject = JSON.stringify([transaction(list).changes, timing.mode]);
-    const [choice, choose] = useState({ subject: '', isOn: false });
-    const isForced = choice.subject === subject && choice.isOn;
-    const force = isForced || undefined;
-    const query = { dryRun: true, force };
+    const [choice, choose] = useState({ subject: '', codes: /** @type {string[]} */ ([]), isOn: false });
+    const chosen = choice.subject === subject ? choice.codes : [];
+    const mayForce = !asked || (asked.length === 0 && !isForOthers);
+    const force = mayForce ? (choice.isOn ? chosen : []) : asked;
+    const isForced = force.length > 0;
+    const query = { dryRun: true, force: forceParameter(force) };
     const tried = useApi('Tried', 'transactions', { query, body: transaction(list) });
     const isTimed = isTemporary || isLater;
     const timed = useApi('Tried', isTimed ? 'transactions' : '', { query, body: isTimed && transaction(list, timing) });
     const preview = isTemporary ? timed : tried;
     const plan = useApi('RolloutStarted', isRollout ? 'rollouts' : '', { query, body: isRollout && rollout(list, timing) });
     const planned = plan.data && 'accepted' in plan.data ? plan.data : undefined;
-    const isBreaking = [preview.data, timed.data, planned].some((data) => data?.refusal?.findings);
+    // The page shows only the first refusal among these. One that appears after the choice clears the box, and is added to its codes.
+    const refused = (preview.data && [preview.data, timed.data, planned].find((data) => data?.refusal)?.refusal?.findings) ?? [];
+    const offered = refused.length > 0 ? withCodesOf(force, refused) : chosen;
     const removesForGood = isTemporary && unitsOf(list).some((unit) => unit.every((change) => change.value === null));
     const movesLater = timing.mode !== 'now' && list.some((change) => change.moves);
     /** @param {Api['Tried']} data */
-    const judged = (data) => verdict(isForOthers ? { ...data, denial: undefined } : data, { mayForce: !isForOthers, isForced });
+    const judged = (data) => verdict(isForOthers ? { ...data, denial: undefined } : data, { mayForce, isForced, asked });
     /** @param {Api['Tried']} [data] */
     const passes = (data) => Boolean(data && (isForOthers ? !data.refusal : data.accepted));
     const effects = loaded(preview, (data) => [
         differences(data.differences, preview.reveal, rowsMax, overwritten(list)),
         unseenInSecrets(list, data),
+        asked && askedForce(asked, [data, timed.data, planned]),
         (!isRollout || !passes(data)) && judged(data),
     ]);
     const fields = all(
@@ -73,16 +80,18 @@ export function usePreview(list, timing, setTiming, { isForOthers, rowsMax }) {
             ),
         removesForGood && note('bad', 'A removal cannot be temporary. Take it out of the draft, or save now.'),
         movesLater && note('bad', 'A change of order is for everybody and for good. Take it out of the draft, or save now.'),
-        !isForOthers && (isBreaking || choice.subject === subject) && forceField(isForced, (isOn) => choose({ subject, isOn })),
+        mayForce &&
+            offered.length > 0 &&
+            row(
+                forceBox(offered, isForced && refused.length === 0, (isOn) => choose({ subject, codes: offered, isOn })),
+                muted(isForOthers ? 'The approver sees these codes.' : 'Its reason in the history then ends in “(forced)”.'),
+            ),
         reasonField(timing.reason, (typed) => setTiming({ ...timing, reason: typed }), true),
     );
     const canStart = isRollout ? passes(planned) || (isForOthers && Problem.is(plan.error, 'denied')) : !isLater || passes(timed.data);
     const isValid = passes(preview.data) && canStart && !removesForGood && !movesLater;
     return { canStart, tried, shown: preview.data && { ...preview.data, force }, effects, fields, isValid };
 }
-
-/** @param {boolean} checked @param {(isOn: boolean) => void} onChange */
-const forceField = (checked, onChange) => row(forceBox(checked, onChange), muted('Its reason in the history then ends in “(forced)”.'));
 
 /** Returns the remark for a row that overwrites what somebody has changed after the user began. @param {Change[]} list */
 function overwritten(list) {

@@ -120,6 +120,7 @@ function WriterApproval({ proposal, missing }) {
     const [progress, report] = useState('');
     const { shown, effects, fields, isValid, canStart } = usePreview(list, timing, setTiming, {
         isForOthers: Boolean(missing),
+        asked: proposal.force,
         rowsMax: Infinity,
     });
     const mayApprove = isValid && canStart && shown?.accepted && !shown.differences.every(isEmpty);

@@ -75,7 +75,7 @@ function Unsaved({ whole, at }) {
             }
             const id = timing.id ?? newId();
             setTiming({ ...timing, id });
-            const name = await propose(id, list, timing, report);
+            const name = await propose(id, list, { ...timing, force: shown?.force }, report);
             clear();
             go('proposal', name);
         } else if (shown) {
@@ -128,13 +128,12 @@ function Unsaved({ whole, at }) {
                             name: 'intent',
                             value: 'propose',
                             class: mustPropose ? 'primary' : '',
-                            disabled: !isValid || isIdle || shown?.force,
+                            disabled: !isValid || isIdle,
                         },
                         'Propose',
                     ),
                 button('Discard the draft', discard),
             ),
-            mayPropose && shown?.force && muted('A proposal cannot be forced.'),
             mayPropose &&
                 muted(mustPropose ? 'Nothing changes until somebody else approves it.' : 'You have WRITE, so you need nobody’s approval.'),
             root &&
