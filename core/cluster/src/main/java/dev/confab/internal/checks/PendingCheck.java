@@ -9,6 +9,7 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.state.FutureStates;
 import dev.confab.internal.state.FutureStates.Event;
+import dev.confab.internal.state.NeutralPuts;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.PendingValues;
 import dev.confab.internal.state.ScheduleIndex;
@@ -26,8 +27,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the rules that will be broken, and the scheduled changes that will be dropped, if nobody writes after a command. It refuses what is
@@ -56,7 +59,26 @@ final class PendingCheck implements Check {
                 reach = reach.or(Reach.WARNS);
             }
         }
-        return reach;
+        return reach == Reach.REFUSES && isNeutral(state, update, Operation::newValue) ? Reach.NONE : reach;
+    }
+
+    /** Whether nothing that is pending can end differently if the keys of that update get those values. */
+    private static boolean isNeutral(State state, Command.Update update, Function<Operation, @Nullable String> values) {
+        long bytes = addedBytesMax(update);
+        return !Edits.hasTemporaryValue(update)
+                && update.operations().stream()
+                        .allMatch(each ->
+                                NeutralPuts.isNeutral(state, each.namespace(), each.key(), values.apply(each), bytes));
+    }
+
+    /** In both directions, since the two states may also differ by writes that raced with this one. */
+    private static boolean isNeutral(Trial trial, Command.Update update) {
+        return isNeutral(trial.before(), update, each -> valueIn(trial.after(), each))
+                && isNeutral(trial.after(), update, each -> valueIn(trial.before(), each));
+    }
+
+    private static @Nullable String valueIn(State state, Operation operation) {
+        return state.namespace(operation.namespace()).value(operation.key());
     }
 
     /** An import may take the room of a pending change, also in a namespace without rules. */
@@ -165,13 +187,15 @@ final class PendingCheck implements Check {
         return affected;
     }
 
-    /** The trial takes milliseconds if much is pending, so it is left out for a program that renews temporary values all the time. */
+    /** The trial takes milliseconds if much is pending, so it is left out for a program that renews temporary values all the time, and for {@link NeutralPuts}. */
     private static boolean needsTrial(Trial trial, Set<String> affected) {
         State after = trial.after();
         if (trial.command() instanceof Command.Update update) {
             return update.operations().stream()
-                    .anyMatch(operation -> affectsOtherKeys(after, operation)
-                            || (Edits.isTemporary(operation) && hidesBrokenRule(trial.rules(), after, operation)));
+                            .anyMatch(operation -> affectsOtherKeys(after, operation)
+                                    || (Edits.isTemporary(operation)
+                                            && hidesBrokenRule(trial.rules(), after, operation)))
+                    && !isNeutral(trial, update);
         }
         return affected.stream().anyMatch(name -> hasLimits(after, name));
     }

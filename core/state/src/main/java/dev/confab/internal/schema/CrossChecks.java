@@ -28,7 +28,7 @@ final class CrossChecks {
     }
 
     /** Values without an order are neither smaller nor larger, and equal if they are the same text. */
-    private static boolean holds(Relation relation, String left, String right) {
+    static boolean holds(Relation relation, String left, String right) {
         Integer compared = compared(left, right);
         if (compared == null) {
             return !relation.isOrder() && left.equals(right) == (relation == Relation.EQUAL);
@@ -41,6 +41,13 @@ final class CrossChecks {
             case AT_LEAST -> compared >= 0;
             case GREATER -> compared > 0;
         };
+    }
+
+    /** The kinds as which that value can be compared. */
+    static List<ValueKind> kindsOf(String value) {
+        return KINDS.stream()
+                .filter(kind -> Kinds.magnitude(kind, value) != null)
+                .toList();
     }
 
     private static @Nullable Integer compared(String left, String right) {

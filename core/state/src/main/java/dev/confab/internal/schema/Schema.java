@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -210,6 +211,13 @@ public final class Schema {
     /** Whether a comparison names that key, in any spelling. */
     public boolean compares(String key) {
         return !crossByFolded.isEmpty() && crossByFolded.containsKey(Spellings.folded(key));
+    }
+
+    /** The folded forms of both keys of each comparison that names that key. */
+    public Stream<String> comparedWith(String key) {
+        return comparisonsOf(Spellings.folded(key)).stream()
+                .flatMap(rule -> Stream.of(rule.left(), rule.right()))
+                .map(Spellings::folded);
     }
 
     /** The comparisons that name a key of that folded form. */

@@ -11,13 +11,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the scheduled changes of a key. The index is built once for each set of schedules, so a write pays only a lookup. Immutable. */
+/** Finds the scheduled changes of a key. The index is built once for each set of schedules, so a write pays only a lookup. Thread-safe. */
 public final class ScheduledKeys {
 
     private final Map<String, Map<String, List<Edit>>> byNamespaceAndRoot = new HashMap<>();
+    private final Map<String, ScheduledDemands> demandsByNamespace = new ConcurrentHashMap<>(); // made on first use
 
     /** A scheduled change without its keys and values. */
     public record Schedule(String id, Instant due, long revision, String author, List<String> namespaces) {
@@ -80,6 +82,22 @@ public final class ScheduledKeys {
         Map<String, Schedule> byId = new HashMap<>();
         in(state, namespace).forEach(edit -> byId.put(edit.schedule().id(), edit.schedule()));
         return byId.values();
+    }
+
+    /** Returns what the scheduled changes need of that namespace, by its rules in that state. */
+    static ScheduledDemands demandsOn(State state, String namespace) {
+        if (!isAnyIn(state, namespace)) {
+            return new ScheduledDemands(
+                    state, namespace); // not kept: the index would grow with the namespaces that are written
+        }
+        Map<String, ScheduledDemands> kept =
+                state.namespace(SystemNamespaces.SCHEDULED).scheduledKeys().demandsByNamespace;
+        ScheduledDemands demands = kept.get(namespace);
+        if (demands == null || !demands.isFor(state.schemaOf(namespace))) {
+            demands = new ScheduledDemands(state, namespace);
+            kept.put(namespace, demands);
+        }
+        return demands;
     }
 
     /** Returns the edits that change one of those keys or its list, or set another spelling of it. */

@@ -76,7 +76,8 @@ public final class Capacity {
                 || isNearlyUsed(namespace.bytes() + moreBytes, limits.max(Limit.NAMESPACE_BYTES));
     }
 
-    static boolean isNearlyUsed(long used, long max) {
+    /** Whether that is 80 % or more of the limit. */
+    public static boolean isNearlyUsed(long used, long max) {
         return used * 100 >= max * REPORTED_PERCENT;
     }
 
