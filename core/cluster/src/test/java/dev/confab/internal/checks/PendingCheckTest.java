@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,6 +102,7 @@ final class PendingCheckTest {
         assertThat(refusals(put("min", "50"))).containsExactly("pending-change");
     }
 
+    @Tag("slow")
     @SeededTest(2)
     void shouldSkipTheTrialOnlyIfEachPendingChangeEndsAsBefore(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
