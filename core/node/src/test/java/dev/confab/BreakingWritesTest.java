@@ -80,11 +80,64 @@ final class BreakingWritesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"db.password, ''", "db.password, ${DB_PASSWORD}", "mail.password, hunter2", "db.user, ann"})
+    @ValueSource(strings = {"prod/billing", "prdo/billing", "orders/secrets", "global"})
+    void shouldRefuseASealedSecretInANewNamespaceThatMayBeOfItsEnvironment(String namespace) {
+        sealPassword();
+
+        refusals("plaintext", put(namespace, "db.password", "hunter2"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dev/billing", "dev/orders/secrets", "prod2/billing"})
+    void shouldOnlyWarnOfASealedSecretsNameInAnotherEnvironment(String namespace) {
+        sealPassword();
+        put("prod2", "region", "eu").commit().join();
+
+        assertThat(warnings(put(namespace, "db.password", "dev")))
+                .singleElement()
+                .asString()
+                .contains("sealed in " + SECRETS);
+    }
+
+    @Test
+    void shouldRefuseInTheClearWhatTheSharedSecretsHide() {
+        put("prod", "mq.host", "mq").commit().join();
+        confab.sealing("prod/shared/secrets")
+                .to(TestSealKey.generate().publicKey())
+                .join();
+        put("prod/shared/secrets", "mq.password", "old")
+                .put("prod/shared/secrets", "mq.url", "amqp://a:old@mq")
+                .commit()
+                .join();
+
+        refusals("plaintext", put("prod", "mq.password", "new"));
+        refusals("plaintext", put("prod", "mq.url", "amqp://a:new@mq"));
+    }
+
+    @Test
+    void shouldRefuseOnlySecretsFurtherBelowTheSecretsOfAnApplication() {
+        put("prod", "region", "eu").commit().join();
+        sealPassword();
+
+        refusals("plaintext", put("prod", "db.password", "hunter2"));
+        assertThat(warnings(put("prod", "db.user", "ann").put("prod", "db.password", "")))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "db.password, ''",
+        "db.password, ${DB_PASSWORD}",
+        "db.password, {noop}${DB_PASSWORD}",
+        "db.password, true",
+        "db.password, 3600",
+        "mail.password, hunter2",
+        "db.user, ann"
+    })
     void shouldAcceptInANewNamespaceWhatGivesNoSealedSecretAway(String key, String value) {
         sealPassword();
 
-        assertThat(put("test/orders", key, value).commit().join()).isInstanceOf(Outcome.Committed.class);
+        assertThat(put("prod/billing", key, value).commit().join()).isInstanceOf(Outcome.Committed.class);
     }
 
     @Test
@@ -110,6 +163,7 @@ final class BreakingWritesTest {
                 .asString()
                 .contains("is hidden");
         refusals("plaintext", put("prod", "db.password", "hunter2"));
+        assertThat(warnings(put("prod", "db.password", "false"))).hasSize(1);
     }
 
     @Test
@@ -162,12 +216,17 @@ final class BreakingWritesTest {
         sealPassword();
 
         refusals("placeholder", put(SECRETS, "db.password", "k7${q:Z}9x"));
+        refusals("placeholder", put(SECRETS, "db.password", "{noop}k7${q}"));
+        refusals("placeholder", put(SECRETS, "db.password", "k7${ABC:9x"));
     }
 
     @ParameterizedTest
     @CsvSource({
         "db.password, ${DB_PASSWORD}, 1",
         "db.password, ${DB_PASSWORD:${other:x}}, 1",
+        "client-secret, {noop}${SECRET}, 1",
+        "client-secret, {bcrypt}${hash}, 1",
+        "db.password, ${DB_USER}-${vault.db.pin:0}, 1",
         "db.password, k7$${q:Z}9x, 0",
         "api.token, k7${q:Z}9x, 1",
         "db.password-file, ${home}/password, 1",

@@ -175,7 +175,7 @@ final class ScheduleAndPlaintextWarningsTest {
         assertThat(warnings(confab.transaction().remove(APP, "token").put(SECRETS, "token", "new")))
                 .isEmpty();
         assertThat(warnings(
-                        confab.transaction().put("prod", "token", "a default").put("prod/order", "token", "1")))
+                        confab.transaction().put("prod", "keys", "a default").put("prod/order", "token", "1")))
                 .isEmpty();
         assertThat(warnings(put("token", "no secret").remove(SECRETS, "token"))).isEmpty();
     }

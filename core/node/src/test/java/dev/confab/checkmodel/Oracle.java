@@ -151,10 +151,11 @@ final class Oracle {
     }
 
     private static boolean isNewPlaintext(Write.Edit edit, String value, State before) {
-        return edit.namespace().equals(APP)
+        boolean isSecretOfParent = edit.namespace().equals("prod") && edit.key().equals(RandomWrites.PASSWORD);
+        return (edit.namespace().equals(APP) || isSecretOfParent)
                 && !value.isEmpty()
                 && !value.startsWith(CIPHERTEXT)
-                && !value.equals(before.namespace(APP).value(edit.key()));
+                && !value.equals(before.namespace(edit.namespace()).value(edit.key()));
     }
 
     /** The candidates are put on top by hand, since the voters would refuse to promote some faults. */

@@ -40,7 +40,7 @@ final class RandomWrites {
 
     static final String LIST = "hosts";
     static final String FLAG = "flags.login";
-    private static final String PASSWORD = "db.password";
+    static final String PASSWORD = "db.password";
 
     static final Map<String, String> FLAG_TYPES = new TreeMap<>(Map.of(
             "true", "boolean",

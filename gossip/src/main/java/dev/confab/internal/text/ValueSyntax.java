@@ -13,14 +13,27 @@ public final class ValueSyntax {
 
     private static final Pattern PASSWORD = Pattern.compile("(?i)(?:password|passwd|pwd|passphrase|secret)$");
 
+    /** The start of a placeholder that is named neither like a variable nor like a key with dots, and so may be there by chance. */
+    private static final Pattern ODD_PLACEHOLDER =
+            Pattern.compile("\\$\\{(?!(?:[A-Z][A-Z0-9_]{2,}+|[a-z][\\w-]*+\\.[a-z][\\w.\\[\\]-]*+)[:}])");
+
+    /** How Spring Security names the encoder of a password. */
+    private static final Pattern ENCODER = Pattern.compile("^\\{[A-Za-z][\\w@.-]{1,40}+}");
+
     private ValueSyntax() {}
 
-    /** Whether that is a password with a placeholder in it, which readers would replace. */
+    /** Whether that is a password that seems to have a placeholder by chance, which readers would replace. */
     public static boolean changesPassword(String key, String value) {
-        return mayHaveSyntax(value)
-                && PASSWORD.matcher(key).find()
-                && value.replace("$${", "\0{").contains("${")
-                && !isOnlyPlaceholder(value);
+        if (!mayHaveSyntax(value) || !PASSWORD.matcher(key).find() || isReference(value)) {
+            return false;
+        }
+        String unescaped = value.replace("$${", "\0{");
+        return ODD_PLACEHOLDER.matcher(unescaped).find() || isUnclosed(unescaped);
+    }
+
+    /** Whether the value only says where a secret is: one placeholder, perhaps after an encoder's name such as <code>{noop}</code>. */
+    public static boolean isReference(String value) {
+        return isOnlyPlaceholder(ENCODER.matcher(value).replaceFirst(""));
     }
 
     /** Whether the value is one placeholder, perhaps with a default, and nothing else. */
@@ -46,7 +59,9 @@ public final class ValueSyntax {
         if (!mayHaveSyntax(value)) {
             return Optional.empty();
         }
-        boolean isSecret = isSealed || SecretNames.looksSecret(key) || changesPassword(key, value);
+        boolean isSecret = isSealed
+                || SecretNames.looksSecret(key)
+                || PASSWORD.matcher(key).find();
         String subject = "the value of " + key + " in " + namespace;
         String unescaped = value.replace("$${", "\0{");
         if (isSecret ? unescaped.contains("${") : isUnreadable(unescaped)) {

@@ -1,6 +1,7 @@
 package dev.confab.internal.checks;
 
 import dev.confab.internal.findings.Code;
+import dev.confab.internal.layers.SimilarNames;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.settings.HigherLayers;
 import dev.confab.internal.state.Command;
@@ -8,6 +9,7 @@ import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.state.seal.Seals;
 import dev.confab.internal.text.NameList;
 import dev.confab.internal.text.SecretNames;
 import dev.confab.internal.text.ValueSyntax;
@@ -20,13 +22,17 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses the plaintext of a secret that was meant for a sealed namespace: directly below a sealed value of the same key, or in a new
- * namespace, which may be a mistyped one. Like {@link ScheduleWarning}, its texts have no colon before a blank.
+ * Refuses the plaintext of a secret that was meant for a sealed namespace: below a sealed value of the same key, or in a new
+ * namespace of the same environment, which may be a mistyped one. Like {@link ScheduleWarning}, its texts have no colon before a blank.
  */
 final class PlaintextCheck implements Check {
+
+    /** A switch, or a small or round number, as under {@code show-password} or {@code token-expiry}. */
+    private static final Pattern SETTING = Pattern.compile("(?i)true|false|-?\\d{1,5}(?:0{2,6})?(?:ms|[smhd])?");
 
     @Override
     public Reach reach(State state, Command command, Instant now) {
@@ -37,7 +43,10 @@ final class PlaintextCheck implements Check {
     /** This node may not have the sealed value yet, so the name of a secret is enough. */
     private static boolean mayApply(State state, String namespace, String key) {
         List<String> sealed = state.seals().directlyAbove(namespace);
-        return ((!sealed.isEmpty() || isNew(state, namespace)) && SecretNames.looksSecret(key))
+        boolean mayHaveSecrets = !sealed.isEmpty()
+                || isNew(state, namespace)
+                || !state.seals().secretsFurtherAbove(namespace).isEmpty();
+        return (mayHaveSecrets && SecretNames.looksSecret(key))
                 || sealed.stream()
                         .anyMatch(layer -> !state.namespace(layer)
                                 .related(Namespace.rootOf(key))
@@ -72,17 +81,20 @@ final class PlaintextCheck implements Check {
         Set<String> hidden = new TreeSet<>();
         Set<String> sealed = new TreeSet<>();
         boolean isRefused = false;
-        for (String layer : trial.after().seals().directlyAbove(namespace)) {
+        for (Map.Entry<String, List<String>> each :
+                keysByLayer(trial.after().seals(), namespace, keys, values).entrySet()) {
+            String layer = each.getKey();
             List<Layers> view = List.of(new Layers(List.of(), List.of(layer, namespace)));
             Set<String> byLayer = trial.mayRead().test(layer)
-                    ? HigherLayers.hiders(view, trial.after(), namespace, keys).keySet()
+                    ? HigherLayers.hiders(view, trial.after(), namespace, each.getValue())
+                            .keySet()
                     : Set.of();
             if (!byLayer.isEmpty()) {
                 hidden.addAll(byLayer);
                 sealed.add(layer);
                 isRefused |= byLayer.stream()
-                        .anyMatch(
-                                key -> isSecret(layer, key) && isNewPlaintext(trial, namespace, key, values.get(key)));
+                        .anyMatch(key -> isSecret(layer, key, values.get(key))
+                                && isNewPlaintext(trial, namespace, key, values.get(key)));
             }
         }
         return hidden.isEmpty()
@@ -95,19 +107,45 @@ final class PlaintextCheck implements Check {
                         isRefused));
     }
 
+    /** The keys to look for in each sealed layer. Further up only secrets count: a URL may be the default of applications that seal none. */
+    private static Map<String, List<String>> keysByLayer(
+            Seals seals, String namespace, List<String> keys, Map<String, @Nullable String> values) {
+        Map<String, List<String>> byLayer = new TreeMap<>();
+        seals.directlyAbove(namespace).forEach(layer -> byLayer.put(layer, keys));
+        List<String> further = seals.secretsFurtherAbove(namespace);
+        List<String> secrets = keys.stream()
+                .filter(key -> !further.isEmpty() && looksSecret(key, values.get(key)) && isPlaintext(values.get(key)))
+                .toList();
+        if (!secrets.isEmpty()) {
+            further.forEach(layer -> byLayer.put(layer, secrets));
+        }
+        return byLayer;
+    }
+
     /** A wholly sealed application also has ordinary keys, such as a timeout, whose parent may hold the default for all others. */
-    private static boolean isSecret(String sealedLayer, String key) {
-        return SecretNames.looksSecret(key) || ("/" + sealedLayer).endsWith("/secrets");
+    private static boolean isSecret(String sealedLayer, String key, @Nullable String value) {
+        return looksSecret(key, value) || ("/" + sealedLayer).endsWith("/secrets");
+    }
+
+    private static boolean looksSecret(String key, @Nullable String value) {
+        return value != null
+                && SecretNames.looksSecret(key)
+                && !SETTING.matcher(value).matches();
     }
 
     private static Optional<Found> ofNewNamespace(Trial trial, String namespace, Map<String, @Nullable String> values) {
         List<String> secrets = values.keySet().stream()
-                .filter(key -> SecretNames.looksSecret(key) && isNewPlaintext(trial, namespace, key, values.get(key)))
+                .filter(key ->
+                        looksSecret(key, values.get(key)) && isNewPlaintext(trial, namespace, key, values.get(key)))
                 .toList();
         if (secrets.isEmpty()) {
             return Optional.empty();
         }
         State state = trial.before();
+        String environment = environment(namespace);
+        boolean isKnownEnvironment = state.namespaceNames().stream()
+                .anyMatch(other -> environment(other).equals(environment));
+        Optional<Found> warning = Optional.empty();
         for (String other : state.namespaceNames()) {
             if (state.seals().covers(other) && trial.mayRead().test(other)) {
                 List<String> same = secrets.stream()
@@ -115,24 +153,51 @@ final class PlaintextCheck implements Check {
                                 .spellings(KeyGroups.uniform(key))
                                 .isEmpty())
                         .toList();
-                if (!same.isEmpty()) {
+                if (same.isEmpty()) {
+                    continue;
+                }
+                String fact =
+                        names(namespace, Set.copyOf(same)) + " is plaintext in a new namespace, but sealed in " + other;
+                if (sharesEnvironment(namespace, other) || (!isKnownEnvironment && mayBeMistyped(namespace, other))) {
                     return Optional.of(Found.refused(
                             Code.PLAINTEXT,
-                            names(namespace, Set.copyOf(same)) + " is plaintext in a new namespace, but sealed in "
-                                    + other + "; correct the namespace, or seal it first with confab sealing set"));
+                            fact + "; correct the namespace, or seal it first with confab sealing set"));
+                } else if (warning.isEmpty()) {
+                    warning = Optional.of(Found.of(
+                            Code.PLAINTEXT, fact + "; if it is a secret here too, seal it and change it", false));
                 }
             }
         }
-        return Optional.empty();
+        return warning;
+    }
+
+    /** Every environment reads {@code global}. */
+    private static boolean sharesEnvironment(String namespace, String sealed) {
+        return namespace.equals("global") || environment(namespace).equals(environment(sealed));
+    }
+
+    private static boolean mayBeMistyped(String namespace, String sealed) {
+        return !SimilarNames.to(namespace, List.of(sealed)).isEmpty()
+                || !SimilarNames.to(environment(namespace), List.of(environment(sealed)))
+                        .isEmpty();
+    }
+
+    /** The first segment. */
+    private static String environment(String namespace) {
+        int end = namespace.indexOf('/');
+        return end < 0 ? namespace : namespace.substring(0, end);
+    }
+
+    private static boolean isNewPlaintext(Trial trial, String namespace, String key, @Nullable String value) {
+        return value != null && isPlaintext(value) && trial.isChange(namespace, key, value);
     }
 
     /** An empty value and a reference give nothing away. */
-    private static boolean isNewPlaintext(Trial trial, String namespace, String key, @Nullable String value) {
+    private static boolean isPlaintext(@Nullable String value) {
         return value != null
                 && !value.isEmpty()
-                && !ValueSyntax.isOnlyPlaceholder(value)
-                && !SealedTextCheck.isCiphertext(value)
-                && trial.isChange(namespace, key, value);
+                && !ValueSyntax.isReference(value)
+                && !SealedTextCheck.isCiphertext(value);
     }
 
     private static String names(String namespace, Set<String> keys) {

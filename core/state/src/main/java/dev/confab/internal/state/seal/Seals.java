@@ -10,8 +10,10 @@ import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The sealed prefixes of one state; get them from {@link State#seals}. Before {@link Rules#SEALING} there are none. Immutable. */
@@ -69,15 +71,29 @@ public final class Seals {
         return of(namespace) != null;
     }
 
-    /** The sealed prefixes that are the next higher layer of that namespace, as {@code prod/orders/secrets} is of {@code prod/orders}. */
+    /**
+     * The sealed prefixes that are the next higher layer of that namespace, as {@code prod/orders/secrets} is of {@code prod/orders}. In
+     * the layout of {@code confab migrate}, so is {@code prod/shared/secrets} of {@code prod}.
+     */
     public List<String> directlyAbove(String namespace) {
-        if (byPrefix.isEmpty() || covers(namespace)) {
-            return List.of();
-        }
         String path = namespace.equals("global") ? "" : namespace + "/";
-        return byPrefix.subMap(path, path + Character.MAX_VALUE).keySet().stream()
-                .filter(prefix -> prefix.indexOf('/', path.length()) < 0)
+        return under(namespace, path)
+                .filter(prefix -> prefix.indexOf('/', path.length()) < 0 || prefix.equals(path + "shared/secrets"))
                 .toList();
+    }
+
+    /** The sealed prefixes named {@code secrets} that are further down that namespace's path than those {@link #directlyAbove} it. */
+    public List<String> secretsFurtherAbove(String namespace) {
+        Set<String> direct = Set.copyOf(directlyAbove(namespace));
+        return under(namespace, namespace + "/")
+                .filter(prefix -> prefix.endsWith("/secrets") && !direct.contains(prefix))
+                .toList();
+    }
+
+    private Stream<String> under(String namespace, String path) {
+        return byPrefix.isEmpty() || covers(namespace)
+                ? Stream.empty()
+                : byPrefix.subMap(path, path + Character.MAX_VALUE).keySet().stream();
     }
 
     /** Whether that value of that namespace is ciphertext. */
