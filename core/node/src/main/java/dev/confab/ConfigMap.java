@@ -8,7 +8,6 @@ import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.PastView;
 import dev.confab.internal.findings.Force;
-import dev.confab.internal.format.FileProfiles;
 import dev.confab.internal.format.FileText;
 import dev.confab.internal.format.ParsedFile;
 import dev.confab.internal.replica.CandidateOverlay;
@@ -236,9 +235,10 @@ public final class ConfigMap extends ConfigView {
      *
      * @param profiles the active profiles: documents for others are left out
      * @return a future of what changed, by the commit itself
-     * @throws dev.confab.format.ConfigFormatException if the file is not well-formed, would empty the namespace, has documents for
-     *     profiles and does not name a given one, or has YAML's unquoted {@code off} or {@code no} under a key that ends in {@code
-     *     enabled} and has no rule with a type; nothing was written
+     * @throws dev.confab.format.ConfigFormatException if the file is not well-formed, or would empty the namespace. Also,
+     *     unless that code is {@linkplain #force(String, String...) forced}, if a profile seems mistyped ({@code unknown-profile}) or
+     *     forgotten ({@code missing-profile}), or a new value is YAML's unquoted {@code on}, {@code off}, {@code yes} or {@code no}
+     *     ({@code yaml-boolean}); nothing was written
      * @throws IllegalArgumentException where its extension names no format, or it is to be merged and has later elements of a list that is
      *     there without the first
      * @throws IllegalStateException where the library that reads the format is missing; the message names it
@@ -311,9 +311,7 @@ public final class ConfigMap extends ConfigView {
                     ", or name its encoding with importFile(file, charset, mode)");
             Map<String, String> values = format.parse(source, text, new LinkedHashSet<>(List.of(profiles)), limits);
             ParsedFile parsed = ParsedFile.read(source, text, format, limits);
-            new FileProfiles().add(parsed).require(source, List.of(profiles));
-            parsed.unquotedOffs(List.of(profiles))
-                    .requireTypes(name, context.node().replica().state()::schemaOf);
+            new ImportChecks(context, name, mode).require(source, parsed, List.of(profiles));
             return mode == ImportMode.REPLACE ? FileText.requireKeys(source, values, profiles) : values;
         });
     }

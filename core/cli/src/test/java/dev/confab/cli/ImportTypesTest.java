@@ -36,7 +36,7 @@ final class ImportTypesTest {
         String file =
                 "{port: 1.0, ruled: 1.0, mock: off}\n---\n{spring.config.activate.on-profile: p, port: 80, zip: '1'}";
 
-        Ended ended = run("named/shop", file, "--profile", "p");
+        Ended ended = run("named/shop", file, "--profile", "p", "--force=yaml-boolean");
 
         assertThat(ended.exitCode()).isZero();
         assertThat(ended.err()).containsOnlyOnce("reader: zip (an agent").contains("; mock (stored as text");

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.Confab;
 import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -55,21 +57,86 @@ final class RefusedInputTest {
         git.write("a.yml", "mode: off\nquoted.enabled: 'off'\nmock:\n  enabled: off\n  isEnabled: No");
         String command = "import prod/a ~/config/a.yml --yes";
 
-        assertRefused(command, "off or no of mock.enabled (line 4), mock.isEnabled (line 5) would");
+        assertRefused(command, "or no of mode (line 1), mock.enabled (line 4), mock.isEnabled (line 5) is");
         assertThat(node.map("prod/a").toMap()).isEmpty();
 
-        git.write("prod.schema", "mock.* type=string").run("schema set prod ~/config/prod.schema");
-        assertThat(git.run(command).exitCode()).isZero();
+        git.write("prod.schema", "mock.*: type=string\nmode: type=string");
+        assertThat(git.run("schema set prod ~/config/prod.schema").exitCode()).isZero();
+        Ended typed = git.run(command);
+        assertThat(typed.exitCode()).as(typed.err()).isZero();
     }
 
     @Test
     void shouldRefuseAPlanWithAnUnquotedOff() {
         git.write("prod/a.yml", "mock.enabled: off");
 
-        assertRefused("plan ~/config", "a.yml: the unquoted off or no of mock.enabled (line 1)");
+        assertRefused("plan ~/config", "a.yml: the unquoted on, off, yes or no of mock.enabled (line 1)");
 
         git.write("prod/a.schema", "mock.enabled one-of=on,off");
         assertThat(git.run("plan ~/config").exitCode()).isZero();
+    }
+
+    @Test
+    void shouldNotStopAPipelineAtAWordThatIsStored() {
+        git.write("prod/a.yml", "mode: off");
+        assertThat(git.run("plan ~/config --out ~/plan.json --force=yaml-boolean")
+                        .err())
+                .contains("warning", "mode (line 1)");
+        assertThat(git.run("apply ~/plan.json").exitCode()).isZero();
+        node.map("prod/a").put("mode", "strict", Duration.ofHours(1)).join();
+
+        git.write("prod/a.yml", "mode: off\nsize: 1");
+
+        assertThat(git.merge("prod", "").exitCode()).isZero();
+        assertThat(git.run("import prod/a ~/config/prod/a.yml --yes").exitCode())
+                .isZero();
+    }
+
+    @Test
+    void shouldReportAllRefusalsAndWarningsOfAPlanAtOnce() {
+        node.map("prod/a").put("host", "db").join();
+        git.write("prod/a.yml", "host: localhost\nmode: off\npwd: a${b}" + PRODUCTION + "host: db");
+
+        Ended plan = git.run("plan ~/config --out ~/plan.json");
+
+        assertThat(plan.exitCode()).isOne();
+        assertThat(plan.err()).contains("--force=missing-profile,yaml-boolean,placeholder:", "no --profile");
+        assertThat(home.resolve("plan.json")).doesNotExist();
+        assertThat(git.run("plan ~/config --force=missing-profile,yaml-boolean,placeholder")
+                        .exitCode())
+                .isZero();
+    }
+
+    @Test
+    void shouldRefuseAForgottenProfileUnlessTheDefaultIsNamed() {
+        node.map("prod/a").put("host", "db").join();
+        git.write("prod/a.yml", "host: localhost" + PRODUCTION + "host: db");
+
+        for (String command : List.of("plan ~/config", "import prod/a ~/config/prod/a.yml --dry-run")) {
+            assertRefused(command, "--force=missing-profile");
+            assertThat(git.run(command + " --profile default").exitCode()).isZero();
+            assertRefused(command + " --profile mysql", "--force=unknown-profile");
+            assertThat(git.run(command + " --profile mysql --force=unknown-profile")
+                            .exitCode())
+                    .isZero();
+        }
+    }
+
+    @Test
+    void shouldJudgeSealedValuesAsFarAsItHasTheirKey() {
+        TestSealKey key = TestSealKey.generate();
+        key.writePrivate(home.resolve("a.key"));
+        node.sealing("prod/a").to(key.publicKey()).join();
+        String command = "import prod/a ~/config/a.yml --yes";
+        git.write("a.yml", "mode: off");
+
+        assertRefused(command, "--force=yaml-boolean");
+        assertRefused("seal prod/a --values ~/config/a.yml", "--force=yaml-boolean");
+        assertThat(git.run(command + " --force").exitCode()).isZero();
+        assertThat(git.run(command).exitCode()).as("it may be unchanged").isZero();
+
+        git.write("a.yml", "mode: on");
+        assertRefused(command + " --key-file ~/a.key", "--force=yaml-boolean");
     }
 
     @Test

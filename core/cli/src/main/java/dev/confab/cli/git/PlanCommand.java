@@ -13,6 +13,7 @@ import dev.confab.cli.node.StatusReport;
 import dev.confab.cli.rollout.RolloutNotices;
 import dev.confab.cli.sealing.SealedOption;
 import dev.confab.cli.write.Approval;
+import dev.confab.cli.write.FileRefusals;
 import dev.confab.cli.write.ForceOption;
 import dev.confab.cli.write.Preview;
 import dev.confab.cli.write.Written;
@@ -32,6 +33,7 @@ import dev.confab.internal.directory.SchemaFile;
 import dev.confab.internal.findings.Code;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.ReleasedText;
+import dev.confab.model.Finding;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -119,7 +121,7 @@ public final class PlanCommand extends ClusterCommand {
     @Override
     protected Report run(ClusterClient cluster) {
         cluster.sync();
-        files.requireNoUnquotedOff(cluster::readableRules);
+        FileRefusals fileRefusals = new FileRefusals(cluster, force.get());
         Map<String, Map<String, String>> rules = new TreeMap<>();
         files.rules().forEach((namespace, all) -> rules.put(namespace, SchemaFile.texts(all, Map.of())));
         PlanBody body = new PlanBody(
@@ -130,14 +132,16 @@ public final class PlanCommand extends ClusterCommand {
                 force.get().covers(Code.EMERGENCY_STEP));
         for (int attempt = 1; ; attempt++) {
             PlanView view = new Planner(body, cluster).plan();
+            List<Finding> ofFiles = fileRefusals.ofPlan(files, view.plan());
             if (!view.refusals().isEmpty()) {
-                throw new RefusedException(view.refusals());
+                throw new RefusedException(FileRefusals.lines(view.refusals(), ofFiles));
             }
             try {
                 DryRunView dryRun = withoutRepeats(
                         cluster.dryRun(
                                 PlanFile.patch(view.plan()).forcedBy(force.get().without(Code.EMERGENCY_STEP))),
                         view.plan());
+                dryRun = fileRefusals.addTo(dryRun, ofFiles);
                 warn(cluster, view);
                 dryRun.warnings().forEach(program()::warn);
                 if (dryRun.refusal().isPresent()) {

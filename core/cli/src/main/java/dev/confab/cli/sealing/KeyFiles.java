@@ -47,7 +47,7 @@ public final class KeyFiles {
         return new KeyFiles(keys);
     }
 
-    Optional<SealKey> find(String id) {
+    public Optional<SealKey> find(String id) {
         return keys.values().stream().filter(key -> key.id().equals(id)).findFirst();
     }
 

@@ -12,14 +12,20 @@ import dev.confab.format.ConfigFormat;
 import dev.confab.format.ConfigFormatException;
 import dev.confab.internal.findings.Code;
 import dev.confab.internal.findings.Force;
+import dev.confab.internal.format.FileFault;
 import dev.confab.internal.format.ForeignContent;
+import dev.confab.internal.format.ParsedFile;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.layers.LayerList;
+import dev.confab.internal.schema.Schema;
 import dev.confab.internal.text.Escapes;
+import dev.confab.model.BreakingWriteException;
 import dev.confab.sealing.PublicSealKey;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -149,9 +155,11 @@ public final class SealCommand extends ProgramCommand {
 
     private Report sealFile(Sealer sealer, Path source) {
         ConfigFormat its = TextInput.format(source, format);
-        byte[] after = sealedBytes(sealer, source, its);
+        byte[] before = TextInput.bytes(source, program().console().in());
+        byte[] after = sealedBytes(sealer, TextInput.name(source), before, its);
         sealer.requireAllSealed(rules);
         if (its == ConfigFormat.YAML) {
+            requireNoYamlBoolean(ParsedFile.read(TextInput.name(source), before, its));
             sealer.warnOfComments(after);
         }
         if (TextInput.isStandardInput(source)) {
@@ -164,10 +172,19 @@ public final class SealCommand extends ProgramCommand {
         return sealer.report(source);
     }
 
-    private byte[] sealedBytes(Sealer sealer, Path source, ConfigFormat its) {
-        byte[] bytes = TextInput.bytes(source, program().console().in());
+    /** Once they are sealed, no plan or file source can see them. */
+    private void requireNoYamlBoolean(ParsedFile file) {
+        List<FileFault> faults = file.allBooleans()
+                .faults(namespace, layer -> Schema.read(new TreeMap<>(rules.getOrDefault(layer, Map.of()))));
+        List<FileFault> refusals = FileFault.refusals(faults, force.get(), program()::warn);
+        if (!refusals.isEmpty()) {
+            throw new BreakingWriteException(
+                    refusals.stream().map(FileFault::finding).toList());
+        }
+    }
+
+    private byte[] sealedBytes(Sealer sealer, String name, byte[] bytes, ConfigFormat its) {
         BinaryOperator<String> seal = its == ConfigFormat.PROPERTIES ? sealer::sealProperty : sealer::seal;
-        String name = TextInput.name(source);
         ForeignContent.fileWarning(name, bytes).ifPresent(program()::warn);
         try {
             return ConfigFile.replaceValues(name, bytes, its, (each, value) -> {

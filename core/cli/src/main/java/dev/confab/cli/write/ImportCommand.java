@@ -17,12 +17,12 @@ import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.ImportBody;
 import dev.confab.internal.format.FileComments;
-import dev.confab.internal.format.FileProfiles;
 import dev.confab.internal.format.FileText;
 import dev.confab.internal.format.ForeignContent;
 import dev.confab.internal.format.ParsedFile;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.text.Escapes;
+import dev.confab.model.ImportMode;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -87,7 +87,8 @@ public final class ImportCommand extends NamespaceWriteCommand {
             requireNoSeal(cluster);
         }
         ImportedFile imported = read();
-        imported.requireNoUnquotedOff(cluster, namespace);
+        new FileRefusals(cluster, force.get())
+                .requireNone(imported, namespace, isReplacing ? ImportMode.REPLACE : ImportMode.MERGE);
         Map<String, String> values = imported.values();
         SealedOption.warnOfSealedTexts(cluster, namespace, values);
         warnOfTemporaryValues(cluster, values);
@@ -233,13 +234,12 @@ public final class ImportCommand extends NamespaceWriteCommand {
                 charset(),
                 ", or name its encoding with --encoding, such as GBK, windows-1252 or UTF-16LE");
         ParsedFile parsed = ParsedFile.readLeniently(file.toString(), text, its, program()::warn);
-        ImportedFile imported = ImportedFile.of(parsed, its, profiles);
+        ImportedFile imported = ImportedFile.of(name, parsed, its, profiles);
         Map<String, String> values = imported.values();
         values.forEach(
                 (key, value) -> ForeignContent.valueWarning(name, key, value).ifPresent(program()::warn));
         parsed.groupWarning(profiles).ifPresent(program()::warn);
         if (!profiles.isEmpty() && parsed.hasProfileDocuments()) {
-            new FileProfiles().add(parsed).require(name, profiles);
             ProfileOrder.warning(parsed.values(List.of()), values).ifPresent(program()::warn);
         }
         if (values.isEmpty()) {

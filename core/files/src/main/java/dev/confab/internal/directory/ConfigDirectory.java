@@ -1,9 +1,8 @@
 package dev.confab.internal.directory;
 
 import dev.confab.access.Grant;
-import dev.confab.format.ConfigFormatException;
-import dev.confab.internal.format.UnquotedOffs;
-import dev.confab.internal.schema.Schema;
+import dev.confab.internal.format.FileFault;
+import dev.confab.internal.format.FileWriteCheck;
 import dev.confab.internal.text.Escapes;
 import dev.confab.schema.Rule;
 import java.io.IOException;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +21,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,24 +30,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param values of each namespace that has a file of values
  * @param rules of each namespace that has a schema file
- * @param unquotedOffs of each namespace that has a file of values
+ * @param checks of each namespace whose file has something to check
+ * @param profileFaults of the given profiles that no file names
  */
 public record ConfigDirectory(
         SortedMap<String, Map<String, String>> values,
         SortedMap<String, List<Rule>> rules,
-        SortedMap<String, UnquotedOffs> unquotedOffs) {
+        SortedMap<String, FileWriteCheck> checks,
+        List<FileFault> profileFaults) {
     /** Ten for each namespace that a cluster allows by default. */
     static final int FILES_MAX = 100_000;
 
     public ConfigDirectory(SortedMap<String, Map<String, String>> values, SortedMap<String, List<Rule>> rules) {
-        this(values, rules, new TreeMap<>());
+        this(values, rules, new TreeMap<>(), List.of());
     }
 
     /**
      * Reads the files of the namespaces at or below the path, or all for null.
      *
      * @throws UnusableFileException with a line for each file that is empty or malformed, or for the same thing as another
-     * @throws ConfigFormatException if the files have documents for profiles, and do not name a given one
      */
     public static ConfigDirectory read(
             Path directory, @Nullable String path, List<String> profiles, Consumer<String> warn) {
@@ -60,30 +58,6 @@ public record ConfigDirectory(
     /** Reads all files, and only warns of a profile that they do not name: an application has profiles for its beans too. */
     public static ConfigDirectory readForApplication(Path directory, List<String> profiles, Consumer<String> warn) {
         return new DirectoryReader(directory, null, profiles, warn).read(/* isForCluster= */ false);
-    }
-
-    /**
-     * Refuses the {@link UnquotedOffs} to which no rule gives a type. A schema file takes the place of the stored rules.
-     *
-     * @param storedRules gives the texts of a namespace's rules by their targets
-     * @throws UnusableFileException with a line for each file that has one
-     */
-    public void requireNoUnquotedOff(Function<String, Map<String, String>> storedRules) {
-        Map<String, Schema> schemas = new HashMap<>();
-        Function<String, Schema> schemaOf = layer -> rules.containsKey(layer)
-                ? Schema.of(rules.get(layer))
-                : Schema.read(new TreeMap<>(storedRules.apply(layer)));
-        List<String> faults = new ArrayList<>();
-        unquotedOffs.forEach((namespace, offs) -> {
-            try {
-                offs.requireTypes(namespace, layer -> schemas.computeIfAbsent(layer, schemaOf));
-            } catch (ConfigFormatException e) {
-                faults.add(Escapes.line(e.source() + ": " + e.reason()));
-            }
-        });
-        if (!faults.isEmpty()) {
-            throw new UnusableFileException(String.join("\n", faults));
-        }
     }
 
     /** Whether the namespace is at or below the path; true for null. */

@@ -4,7 +4,9 @@ import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.ConfigFormatException;
 import dev.confab.format.FormatLimits;
+import dev.confab.internal.format.FileFault;
 import dev.confab.internal.format.FileProfiles;
+import dev.confab.internal.format.FileWriteCheck;
 import dev.confab.internal.format.ForeignContent;
 import dev.confab.internal.format.ParsedFile;
 import dev.confab.internal.text.Escapes;
@@ -34,7 +36,7 @@ final class DirectoryReader {
     private final Consumer<String> warn;
     private final ConfigDirectory read = new ConfigDirectory(new TreeMap<>(), new TreeMap<>());
     private final Map<List<Object>, Path> seen = new HashMap<>();
-    private final FileProfiles knownProfiles = new FileProfiles();
+    private final FileProfiles knownProfiles;
     private final List<RuntimeException> failures = new ArrayList<>();
     private boolean hasNamedSpringCloud;
 
@@ -43,9 +45,10 @@ final class DirectoryReader {
         this.path = path;
         this.profiles = profiles;
         this.warn = warn;
+        this.knownProfiles = path == null ? FileProfiles.ofAllFiles() : FileProfiles.ofSomeFiles();
     }
 
-    /** @param isForCluster whether a profile that may be mistyped is refused, and not only warned of */
+    /** @param isForCluster whether a profile that may be mistyped is a fault, and not only warned of */
     ConfigDirectory read(boolean isForCluster) {
         for (Path file : ConfigDirectory.files(directory)) {
             try {
@@ -61,14 +64,14 @@ final class DirectoryReader {
                             .map(failure -> String.valueOf(failure.getMessage()))
                             .collect(Collectors.joining("\n")));
         }
-        if (isForCluster) {
-            knownProfiles.require(directory.toString(), profiles);
+        List<FileFault> faults = isForCluster ? knownProfiles.faults(directory.toString(), profiles) : List.of();
+        if (faults.isEmpty()) {
+            knownProfiles
+                    .unknown(profiles)
+                    .forEach(profile ->
+                            warn.accept("no document is for the profile " + profile + ", so it changes no value"));
         }
-        knownProfiles
-                .unknown(profiles)
-                .forEach(profile ->
-                        warn.accept("no document is for the profile " + profile + ", so it changes no value"));
-        return read;
+        return new ConfigDirectory(read.values(), read.rules(), read.checks(), faults);
     }
 
     private void visit(Path file) {
@@ -128,7 +131,10 @@ final class DirectoryReader {
                 .filter(profile -> !profile.equals("default"))
                 .toList();
         knownProfiles.add(parsed);
-        read.unquotedOffs().put(namespace, parsed.unquotedOffs(profiles));
+        FileWriteCheck check = parsed.check(file.toString(), profiles);
+        if (!check.isEmpty()) {
+            read.checks().put(namespace, check);
+        }
         if (!known.isEmpty() && profiles.isEmpty()) {
             warn.accept(file + " has documents for " + String.join(", ", known)
                     + ", and there is no --profile to choose them");

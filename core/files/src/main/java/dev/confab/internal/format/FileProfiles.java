@@ -1,8 +1,8 @@
 package dev.confab.internal.format;
 
-import dev.confab.format.ConfigFormatException;
+import dev.confab.internal.findings.Code;
+import dev.confab.internal.layers.SimilarNames;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -15,7 +15,22 @@ public final class FileProfiles {
     private static final String DEFAULT = "default";
 
     private final Set<String> named = new TreeSet<>();
+    private final boolean hasAllFiles;
     private boolean hasChoice;
+
+    private FileProfiles(boolean hasAllFiles) {
+        this.hasAllFiles = hasAllFiles;
+    }
+
+    /** For a whole directory, in which some file must name each profile. */
+    public static FileProfiles ofAllFiles() {
+        return new FileProfiles(true);
+    }
+
+    /** For one file, or a part of a directory: a profile that they lack may be for other files. */
+    public static FileProfiles ofSomeFiles() {
+        return new FileProfiles(false);
+    }
 
     public FileProfiles add(ParsedFile file) {
         named.addAll(file.namedProfiles());
@@ -32,22 +47,34 @@ public final class FileProfiles {
                 .toList();
     }
 
-    /** Empty if all given profiles are named, or if the files have no documents to choose from. */
-    public Optional<String> fault(List<String> given) {
-        List<String> unknown = unknown(given);
-        if (!hasChoice || unknown.isEmpty()) {
-            return Optional.empty();
+    /** Empty if no given profile seems mistyped, or if the files have no documents to choose from. */
+    public List<FileFault> faults(String source, List<String> given) {
+        boolean mayBeForOthers =
+                !hasAllFiles && given.stream().anyMatch(profile -> !profile.equals(DEFAULT) && named.contains(profile));
+        List<String> others =
+                named.stream().filter(profile -> !given.contains(profile)).toList();
+        List<String> suspect = unknown(given).stream()
+                .filter(profile -> !mayBeForOthers || resembles(profile, others))
+                .toList();
+        if (!hasChoice || suspect.isEmpty()) {
+            return List.of();
         }
-        return Optional.of("no document is for the profile " + ParsedFile.shown(unknown) + ", only for "
+        String reason = "no document is for the profile " + ParsedFile.shown(suspect) + ", only for "
                 + ParsedFile.shown(List.copyOf(named))
                 + "; correct the name. If it is meant to change nothing, add a document with only the line"
-                + " spring.config.activate.on-profile: " + String.join(",", unknown));
+                + " spring.config.activate.on-profile: " + String.join(",", suspect);
+        return List.of(new FileFault(Code.UNKNOWN_PROFILE, source, reason, /* isRefusal= */ true));
     }
 
-    /** Throws a {@link ConfigFormatException} if there is a {@link #fault}. */
-    public void require(String source, List<String> given) {
-        fault(given).ifPresent(why -> {
-            throw new ConfigFormatException(source, 0, 0, why);
-        });
+    /** By a typo, or as {@code prod} and {@code production} do. */
+    private static boolean resembles(String profile, List<String> others) {
+        return !SimilarNames.to(profile, others).isEmpty()
+                || others.stream().anyMatch(other -> abbreviates(profile, other) || abbreviates(other, profile));
+    }
+
+    /** {@code prod-eu} is a profile of its own, and no long form of {@code prod}. */
+    private static boolean abbreviates(String start, String whole) {
+        return whole.startsWith(start)
+                && whole.substring(start.length()).chars().allMatch(Character::isLetter);
     }
 }

@@ -71,8 +71,29 @@ public final class ParsedFile {
                 .toList();
     }
 
-    public UnquotedOffs unquotedOffs(List<String> profiles) {
-        return new UnquotedOffs(source.name(), ProfileFilter.scalars(source, documents, new LinkedHashSet<>(profiles)));
+    /** @param name the name of the file in messages */
+    public FileWriteCheck check(String name, List<String> profiles) {
+        Map<String, Scalar> scalars = ProfileFilter.scalars(source, documents, new LinkedHashSet<>(profiles));
+        return new FileWriteCheck(
+                values(profiles),
+                new YamlBooleans(name, scalars.entrySet()),
+                profiles.isEmpty() ? unusedDocuments(name) : new UnusedDocuments(name, List.of(), Set.of()));
+    }
+
+    private UnusedDocuments unusedDocuments(String name) {
+        List<Document> unused = new ArrayList<>(documents);
+        unused.removeAll(ProfileFilter.active(source, documents, Set.of()));
+        return new UnusedDocuments(name, unused, activeProfiles(List.of()));
+    }
+
+    /** Those of the documents of all profiles. */
+    public YamlBooleans allBooleans() {
+        return new YamlBooleans(
+                source.name(),
+                documents.stream()
+                        .flatMap(document -> document.values().entrySet().stream())
+                        .filter(entry -> !SpringKeys.isDirective(entry.getKey()))
+                        .toList());
     }
 
     /** Reads the text again, so that comments have no effect on how values are read. */

@@ -258,8 +258,13 @@ public final class FilePublisher {
             compare(nowNanos);
             return;
         }
-        Optional<Publication> publication = plan.publication(state, target.node(), isForced, followed, git(), disk);
-        publication.ifPresent(this::write);
+        try {
+            plan.publication(state, target.node(), isForced, followed, git(), disk)
+                    .ifPresent(this::write);
+        } catch (BreakingWriteException e) { // a check of the files, which another state may pass too
+            isBreaking = true;
+            onFailure(e, nowNanos);
+        }
     }
 
     private void requireAny(SortedMap<String, String> files) throws SourceException {

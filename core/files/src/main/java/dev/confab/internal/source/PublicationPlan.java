@@ -1,7 +1,5 @@
 package dev.confab.internal.source;
 
-import dev.confab.internal.format.FileProfiles;
-import dev.confab.internal.format.ParsedFile;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Namespace;
@@ -89,7 +87,7 @@ final class PublicationPlan {
                 conditions.add(new Condition.Unchanged(entry.namespace(), present.revision()));
             }
         }
-        if (!changed.isEmpty() && !checkProfiles(disk)) {
+        if (!changed.isEmpty() && !new SourceChecks(options, sealed, disk).pass(entries, changed.keySet(), state)) {
             return Optional.empty();
         }
         List<String> gone = gone(publicationRecord);
@@ -103,32 +101,6 @@ final class PublicationPlan {
                 id(),
                 PublicationReason.of(changed, gone, git, reasonBytes),
                 new Command.Assign(conditions, assignments)));
-    }
-
-    /** Refuses a profile that may be mistyped; a file that has not changed may name it too. Returns false if a file changes just now. */
-    private boolean checkProfiles(WatchedFiles disk) throws SourceException {
-        List<String> given = options.content().profiles();
-        FileProfiles named = new FileProfiles();
-        for (Map.Entry<String, FileEntry> file : entries.entrySet()) {
-            if (named.unknown(given).isEmpty()) {
-                return true;
-            }
-            FileEntry entry = file.getValue();
-            boolean isSecret = sealed.isSecret(entry.namespace());
-            Optional<ParsedFile> parsed = disk.values(file.getKey(), entry.checksum(), given, isSecret)
-                            .isEmpty()
-                    ? Optional.empty()
-                    : disk.documents(file.getKey(), entry.checksum(), isSecret);
-            if (parsed.isEmpty()) {
-                return false;
-            }
-            named.add(parsed.get());
-        }
-        Optional<String> fault = named.fault(given);
-        if (fault.isPresent()) {
-            throw new SourceException(SourceProblem.Kind.MALFORMED, "nothing was published: " + fault.get());
-        }
-        return true;
     }
 
     /** Returns why a file for a sealed prefix could not be published now, also if it was before; null if all could. */

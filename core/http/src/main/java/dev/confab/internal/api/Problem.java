@@ -238,7 +238,7 @@ public final class Problem extends RuntimeException {
         return members.containsKey("principal") ? Optional.of(details(Grant.class)) : Optional.empty();
     }
 
-    JsonObject json() {
+    public JsonObject json() {
         return JsonObject.of(
                 Json.object("type", type.uri(), "title", type.title(), "status", status, "detail", detail())
                         .withAll(members));

@@ -30,6 +30,9 @@ public enum Code {
     ROLLBACK,
     NOT_BACKED_UP,
     NOT_CHECKED,
+    YAML_BOOLEAN,
+    MISSING_PROFILE,
+    UNKNOWN_PROFILE,
     EMERGENCY_STEP,
     STORED_VALUE,
     ABORTED_VALUE;
@@ -41,7 +44,10 @@ public enum Code {
 
     /** Whether a node may refuse a request for it. The others are judged by the command line, or where a file is read. */
     boolean isOfNode() {
-        return this != ABORTED_VALUE;
+        return switch (this) {
+            case ABORTED_VALUE, YAML_BOOLEAN, MISSING_PROFILE, UNKNOWN_PROFILE -> false;
+            default -> true;
+        };
     }
 
     public Finding finding(String message) {
