@@ -61,7 +61,8 @@ final class RefusedInputTest {
         assertThat(node.map("prod/a").toMap()).isEmpty();
 
         git.write("prod.schema", "mock.*: type=string\nmode: type=string");
-        assertThat(git.run("schema set prod ~/config/prod.schema").exitCode()).isZero();
+        Ended rules = git.run("schema set prod ~/config/prod.schema --yes");
+        assertThat(rules.exitCode()).as(rules.err()).isZero();
         Ended typed = git.run(command);
         assertThat(typed.exitCode()).as(typed.err()).isZero();
     }
