@@ -758,6 +758,17 @@ paths:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Plan'}}},
           headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/emergency-steps:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    post:
+      operationId: listEmergencySteps
+      summary: What rollbacks and flag off took away, and no file has dropped since. Writes nothing, and cannot be masked.
+      requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/StepsQuestion'}}}}
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/EmergencySteps'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/grants/advice:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
                  {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
@@ -1567,9 +1578,27 @@ components:
       schemasLeftAlone: {$ref: '#/components/schemas/Texts'},
       leftOff: {$ref: '#/components/schemas/Texts', description: 'The flags that stay switched off, as namespace:key.'},
       leftRolledBack: {$ref: '#/components/schemas/Texts', description: 'The keys that stay as a rollback or an undo left them, as namespace:key.'},
+      endsSteps: {$ref: '#/components/schemas/Texts', description: 'The keys for which the plan ends an emergency step, as namespace:key.'},
       abortedValues: {$ref: '#/components/schemas/Texts', description: 'Unless it is empty, write the plan only as a rollout.'},
       warnings: {$ref: '#/components/schemas/Texts'},
       refusals: {$ref: '#/components/schemas/Texts', description: 'Unless it is empty, do not write the plan.'}}}
+    StepsQuestion: {type: object, additionalProperties: false, properties: {
+      namespaces: {$ref: '#/components/schemas/Texts'},
+      in: {type: string, description: 'Also all namespaces at or below that path; * for all.'}}}
+    EmergencySteps: {type: object, additionalProperties: false, required: [namespaces], properties: {
+      namespaces: {type: object, additionalProperties: {$ref: '#/components/schemas/OpenSteps'}, description: 'Without those that have none.'}}}
+    OpenSteps: {type: object, additionalProperties: false, required: [steps], properties: {
+      steps: {type: array, items: {$ref: '#/components/schemas/EmergencyStep'}, description: Newest first.},
+      doubt: {type: string, description: 'Why there may be more.'}}}
+    EmergencyStep: {type: object, additionalProperties: false, required: [flagOff, revision, taken], properties: {
+      flagOff: {type: boolean},
+      revision: {type: integer, format: int64},
+      author: {type: string},
+      taken: {type: array, items: {$ref: '#/components/schemas/TakenValue'}}}}
+    TakenValue: {type: object, additionalProperties: false, required: [key, values], properties: {
+      key: {type: string},
+      values: {$ref: '#/components/schemas/TextsByName', description: 'That key or its list before the step; none if the step added it.'},
+      offText: {type: string, description: 'The text of a flag that is still off.'}}}
     PlannedWrite: {type: object, additionalProperties: false, required: [position, namespaces, rollouts, aborts, leftToRollouts, leftTemporary], properties: {
       position: {$ref: '#/components/schemas/Position', description: 'For If-Match.'},
       namespaces: {type: object, additionalProperties: {$ref: '#/components/schemas/NamespacePatch'}, description: 'For PATCH /v1/namespaces.'},
@@ -1579,6 +1608,7 @@ components:
       leftTemporary: {$ref: '#/components/schemas/Texts'}}}
     NamespacePatch: {type: object, additionalProperties: false, properties: {
       order: {$ref: '#/components/schemas/Texts', description: 'All keys in their new order; none to remove it.'},
+      endedSteps: {$ref: '#/components/schemas/Texts', description: 'The emergency steps that end, as a plan names them.'},
       values: {$ref: '#/components/schemas/NewValues'},
       rules: {$ref: '#/components/schemas/NewValues'}}}
     AbortedCandidates: {type: object, additionalProperties: false, required: [rollout, namespace, digests], properties: {

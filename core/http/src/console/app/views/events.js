@@ -59,6 +59,8 @@ export function eventParts({ what, key, before, after }, reveal) {
             ];
         case 'order':
             return [badge('info', 'order changed')];
+        case 'ended-step':
+            return [badge('info', 'an emergency step ended')];
         case 'compaction':
             return [badge('info', key ? 'limit of the history' : 'old history dropped'), key && [keyName(key), step]];
         case 'continuation':

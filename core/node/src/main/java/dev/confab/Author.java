@@ -96,7 +96,10 @@ public final class Author {
         return new Author(context.as(NameRules.requireText(name, "an author")));
     }
 
-    /** Returns an author who makes a write although it breaks a list, a flag or the like; see {@link BreakingWriteException}. The commit's reason says so. */
+    /**
+     * Returns an author who makes a write although it breaks a list, a flag or the like; see {@link BreakingWriteException}. The commit's reason says so.
+     * Its imports also undo a rollback or {@code flag off}, so prefer {@link #force(String, String...)}.
+     */
     public Author force() {
         return new Author(context.forced(Force.ALL));
     }

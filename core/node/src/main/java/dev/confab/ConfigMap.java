@@ -102,7 +102,10 @@ public final class ConfigMap extends ConfigView {
         return new ConfigMap(name, context.because(newReason), bound);
     }
 
-    /** Returns a map that makes a write although it breaks a list, a flag or the like; see {@link BreakingWriteException}. The commit's reason says so. */
+    /**
+     * Returns a map that makes a write although it breaks a list, a flag or the like; see {@link BreakingWriteException}. The commit's reason says so.
+     * Its imports also undo a rollback or {@code flag off}, so prefer {@link #force(String, String...)}.
+     */
     public ConfigMap force() {
         return new ConfigMap(name, context.forced(Force.ALL), bound);
     }
@@ -233,6 +236,10 @@ public final class ConfigMap extends ConfigView {
      * {@code setting("servers", ValueType.listOf(String.class), List.of())} reads it as a whole. Maps of settings and
      * of Spring, and {@link #export}, have the keys in the order of the file.
      *
+     * <p>What a rollback or {@code flag off} took away is not written again until an import has lacked it once: {@link ImportResult#findings}
+     * names those keys. If the file has only some values of such a step, the future fails with a {@link BreakingWriteException}. {@code
+     * force("emergency-step")} writes the file as it is.
+     *
      * @param profiles the active profiles: documents for others are left out
      * @return a future of what changed, by the commit itself
      * @throws dev.confab.format.ConfigFormatException if the file is not well-formed, or would empty the namespace. Also,
@@ -316,9 +323,9 @@ public final class ConfigMap extends ConfigView {
         });
     }
 
-    /** What {@link #importValues} would do, by what this node has now, its rules included. Asks nobody and writes nothing. */
+    /** What {@link #importValues} would do, by what this node has now, its rules included. Writes nothing, but may read the history. */
     public DryRun dryRunImport(Map<String, String> values, ImportMode mode) {
-        return context.dryRun(new NamespaceImport(context.node(), name, mode, values).dryRunCommand());
+        return new NamespaceImport(context.node(), name, mode, values).dryRun(context);
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.confab.internal.state.Change;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Decision;
 import dev.confab.internal.state.DryRunEvaluation;
+import dev.confab.internal.state.EndedSteps;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.write.Rehearsal;
@@ -104,7 +105,9 @@ public record DryRun(
         SortedMap<String, Map<String, String>> news = new TreeMap<>();
         for (Change change : dryRunEvaluation.changes()) {
             String namespace = change.namespace();
-            if (SystemNamespaces.isOrder(namespace) || SystemNamespaces.isExpiry(namespace)) {
+            if (EndedSteps.ownerOf(namespace) != null) {
+                continue;
+            } else if (SystemNamespaces.isOrder(namespace) || SystemNamespaces.isExpiry(namespace)) {
                 olds.computeIfAbsent(SystemNamespaces.subject(namespace), name -> new HashMap<>());
                 continue;
             } else if (SystemNamespaces.isPending(namespace) || SystemNamespaces.isNote(namespace)) {

@@ -9,6 +9,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Tokens;
 import dev.confab.internal.state.seal.SealedText;
+import dev.confab.model.Finding;
 import dev.confab.model.Outcome;
 import dev.confab.model.Token;
 import java.util.List;
@@ -28,6 +29,11 @@ import java.util.TreeSet;
  * @param token the place of the commit, or, where nothing changed, that of this node's view, which holds the values
  */
 public record ImportResult(Outcome outcome, Optional<Difference> difference, Token token) {
+
+    /** The warnings of the write. Those with the code {@code emergency-step} name the keys that were left as they are. */
+    public List<Finding> findings() {
+        return outcome.findings();
+    }
 
     static ImportResult of(Replica replica, Outcome outcome, NamespaceImport imported) {
         if (!(outcome instanceof Outcome.Committed committed)) {

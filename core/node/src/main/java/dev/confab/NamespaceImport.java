@@ -3,44 +3,51 @@ package dev.confab;
 import dev.confab.format.ConfigFormatException;
 import dev.confab.history.Comparison;
 import dev.confab.internal.checks.Encryption;
+import dev.confab.internal.emergency.StepSearch;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.GuardedFile;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.WholeList;
+import dev.confab.internal.write.Outcomes;
+import dev.confab.internal.write.Turn;
+import dev.confab.model.BreakingWriteException;
 import dev.confab.model.Condition;
+import dev.confab.model.Finding;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntFunction;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Values that are written into a namespace together. What a merge removes depends on what is there, so this node reads it first; if the
- * namespace has changed before the write is decided, it tries again. Immutable.
+ * Values that are written into a namespace together. What a merge removes and what an emergency step keeps depend on what is there, so this
+ * node reads it first; if the namespace has changed before the write is decided, it tries again. Immutable.
  *
- * @param order the keys in the order of their file; none if they have no order
+ * @param values in the order of their file; a sorted map if they have none
  */
-record NamespaceImport(
-        Node node, String namespace, ImportMode mode, SortedMap<String, String> values, List<String> order) {
+record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String, String> values) {
 
-    /** After so many attempts a merge that removes nothing is written whatever happens meanwhile, or a busy namespace would never take it. */
+    /** After so many attempts an import that depends on nothing else is written whatever happens meanwhile, or a busy namespace would never take it. */
     static final int CONDITIONAL_LOOKS_MAX = 10;
 
     private static final Pattern QUOTING_PART = Pattern.compile("(?s), found.*");
 
-    NamespaceImport(Node node, String namespace, ImportMode mode, Map<String, String> values) {
-        this(node, namespace, Objects.requireNonNull(mode, "mode"), new TreeMap<>(values), OrderWrites.keysOf(values));
+    NamespaceImport {
+        Objects.requireNonNull(mode, "mode");
+        values = OrderWrites.keysOf(values).isEmpty() ? new TreeMap<>(values) : new LinkedHashMap<>(values);
     }
 
     /** Reads a file for that namespace; throws as {@link ConfigMap#importFile} does. */
@@ -65,33 +72,71 @@ record NamespaceImport(
     /** What it would change in that state. */
     Difference preview(State state, WriteContext context) {
         Encryption encryption = node.writes().encryption();
+        State present = node.replica().state();
+        GuardedFile file = guard(present, context);
         Difference difference = Difference.between(
                 state.namespace(namespace).keys(),
-                values,
+                file.values(),
                 mode,
                 (key, value) -> encryption.isStored(state, namespace, key, value));
-        Comparison rehearsed = context.dryRun(dryRunCommand()).differences().get(namespace);
+        Comparison rehearsed = dryRun(present, file, context).differences().get(namespace);
         return rehearsed == null ? difference : difference.withEffects(rehearsed.moves(), rehearsed.expiries());
     }
 
-    /** The command for a dry run. It has no condition: the write tries again after a conflict. */
-    Command dryRunCommand() {
-        return new Command.Assign(List.of(), command(1).assignments());
+    DryRun dryRun(WriteContext context) {
+        State state = node.replica().state();
+        return dryRun(state, guard(state, context), context);
     }
 
-    private Command.Assign command(int looks) {
-        State state = node.replica().state();
+    /** It has no condition: the write tries again after a conflict. */
+    private DryRun dryRun(State state, GuardedFile file, WriteContext context) {
+        DryRun dryRun = context.dryRun(
+                new Command.Assign(List.of(), command(state, file, 1).assignments()));
+        if (file.refusals().isEmpty()) {
+            return dryRun.mapOutcome(outcome -> Outcomes.warned(outcome, file.warnings()));
+        }
+        List<Finding> refusals = new ArrayList<>(file.refusals());
+        if (dryRun.failure().orElse(null) instanceof BreakingWriteException others) {
+            refusals.addAll(others.findings());
+        }
+        return dryRun.refusedWith(new BreakingWriteException(refusals));
+    }
+
+    /** No values are no file: that is how all keys are removed. It neither respects a step nor ends one. */
+    private boolean isRemoval() {
+        return values.isEmpty();
+    }
+
+    private GuardedFile guard(State state, WriteContext context) {
+        if (isRemoval()) {
+            return GuardedFile.asItIs(values);
+        }
+        return new NodeGuard(node.history(), context.encryption(), context.force())
+                .guard(state, namespace, mode, values);
+    }
+
+    private Command.Assign command(State state, GuardedFile file, int looks) {
         Command.Assign ofValues = mode == ImportMode.REPLACE
-                ? Command.Assign.of(namespace, mode, values)
-                : merge(namespace, state.namespace(namespace), values, looks);
+                ? replace(state.namespace(namespace), file, looks)
+                : merge(namespace, state.namespace(namespace), file.values(), looks);
         Assignment assignment = ofValues.assignments().get(0);
         boolean mayRace = mode == ImportMode.MERGE && ofValues.conditions().isEmpty();
         List<Condition> conditions = new ArrayList<>(ofValues.conditions());
-        if (!conditions.isEmpty() && !order.isEmpty()) {
+        if (mode == ImportMode.MERGE
+                && !conditions.isEmpty()
+                && !OrderWrites.keysOf(values).isEmpty()) {
             conditions.add(new Condition.Unchanged(SystemNamespaces.order(namespace), state.revision()));
         }
         return new Command.Assign(
-                conditions, OrderWrites.with(state, mayRace ? WholeList.marked(assignment) : assignment, order));
+                conditions, file.assignments(state, mayRace ? WholeList.marked(assignment) : assignment));
+    }
+
+    /** The condition keeps it from undoing a step that this node has not heard of. */
+    private Command.Assign replace(Namespace present, GuardedFile file, int looks) {
+        boolean isConditional = looks <= CONDITIONAL_LOOKS_MAX || !file.left().isEmpty();
+        return new Command.Assign(
+                isConditional ? List.of(new Condition.Unchanged(namespace, present.revision())) : List.of(),
+                Command.Assign.of(namespace, mode, file.values()).assignments());
     }
 
     static Command.Assign merge(String namespace, Namespace present, Map<String, String> values, int looks) {
@@ -105,35 +150,50 @@ record NamespaceImport(
 
     /** Commits it only if the namespace has not changed after that revision. */
     CompletableFuture<Outcome> commitIf(long revision, WriteContext context) {
-        boolean isExact = mode == ImportMode.REPLACE || node.replica().state().revision() >= revision;
-        Command asOfNow = commandIf(revision);
-        return isExact ? context.commit(asOfNow) : context.commitAfterSync(asOfNow, () -> commandIf(revision));
+        Function<Turn, CompletableFuture<Outcome>> attempt = turn -> write(turn, context, (state, file) -> {
+            // What is removed or left fits only this node's state, which may be older than the revision.
+            long seen = Math.min(revision, state.namespace(namespace).revision());
+            return new Command.Assign(
+                    List.of(
+                            new Condition.Unchanged(namespace, seen),
+                            new Condition.Unchanged(SystemNamespaces.order(namespace), revision)),
+                    command(state, file, 1).assignments());
+        });
+        boolean isExact = node.replica().state().revision() >= revision;
+        return context.commitInTurn(
+                asOfNow(),
+                turn -> isExact ? attempt.apply(turn) : turn.sync().thenCompose(done -> attempt.apply(turn)));
     }
 
-    /** The command that is carried out only if the namespace has not changed after that revision. */
-    private Command commandIf(long revision) {
-        Namespace present = node.replica().state().namespace(namespace);
-        boolean isMerge = mode == ImportMode.MERGE;
-        // What a merge removes is right only for the state that this node has, which may be older than the revision.
-        long seen = isMerge ? Math.min(revision, present.revision()) : revision;
-        return new Command.Assign(
-                List.of(
-                        new Condition.Unchanged(namespace, seen),
-                        new Condition.Unchanged(SystemNamespaces.order(namespace), revision)),
-                command(1).assignments());
-    }
-
-    @SuppressWarnings("ReferenceEquality")
     CompletableFuture<Outcome> write(WriteContext context) {
-        State seen = node.replica().state();
-        Command asOfNow = command(1);
-        if (mode == ImportMode.REPLACE) {
-            return context.write(asOfNow);
-        }
-        IntFunction<Command> command = looks -> looks == 1 && node.replica().state() == seen ? asOfNow : command(looks);
         return context.writeInTurn(
-                asOfNow,
+                asOfNow(),
                 turn -> turn.repeat(
-                        "namespace " + namespace, looks -> turn.write(command.apply(looks)), conflict -> true));
+                        "namespace " + namespace,
+                        looks -> write(turn, context, (state, file) -> command(state, file, looks)),
+                        conflict -> true));
+    }
+
+    private Command asOfNow() {
+        return command(node.replica().state(), GuardedFile.asItIs(values), 1);
+    }
+
+    /** One attempt. A refusal needs a current copy, since the step may have ended. */
+    private CompletableFuture<Outcome> write(
+            Turn turn, WriteContext context, BiFunction<State, GuardedFile, Command> command) {
+        State seen = node.replica().state();
+        if (isRemoval() || !StepSearch.mayFind(seen, namespace)) {
+            return turn.write(command.apply(seen, GuardedFile.asItIs(values)));
+        }
+        return turn.sync().thenCompose(synced -> {
+            State state = node.replica().state();
+            return turn.readPast(() -> guard(state, context))
+                    .thenComposeAsync(
+                            file -> file.refusals().isEmpty()
+                                    ? turn.write(command.apply(state, file))
+                                            .thenApply(outcome -> Outcomes.warned(outcome, file.warnings()))
+                                    : CompletableFuture.failedFuture(new BreakingWriteException(file.refusals())),
+                            context.steps());
+        });
     }
 }

@@ -365,7 +365,7 @@ final class CommandsWithClientsTest {
         Ended sealed = shop.run("sealing", "set", "keyless", key.toString(), "--yes", "--force");
 
         assertThat(refused.exitCode()).isOne();
-        assertThat(refused.err()).contains("add --force", "keyless-1 (client)", "[missing-key]");
+        assertThat(refused.err()).contains("--force=missing-key", "keyless-1 (client)", "[missing-key]");
         assertThat(sealed.err()).containsPattern("clients read this prefix without any private key; .*: keyless-1");
     }
 

@@ -402,7 +402,7 @@ final class FlagSwitchTest {
 
         assertThat(done("flag off sealed pay").err()).contains("plain false, since the rules are sealed");
         assertThat(refused("flag on sealed pay")).contains("its rules are sealed");
-        assertThat(done("plan --in sealed " + files).err()).contains("the flag off by", "leaves alone");
+        assertThat(done("plan --in sealed " + files).err()).contains("is switched off, and stays so");
         assertThat(done("plan --force --in sealed " + files).err()).contains("is sealed, so it may be off");
     }
 

@@ -64,7 +64,8 @@ final class MergeAfterIncidentTest {
         assertThat(check.out())
                 .contains("\"leftRolledBack\":[\"%1$s:added\",\"%1$s:gone\",\"%1$s:z\"]".formatted(name));
         assertThat(values()).isEqualTo(Map.of("z", "1", "gone", "1", "a", "3", "b", "3"));
-        assertThat(plan("").err()).contains("the rollback by", "changed added, gone, z in " + name, "plan --force");
+        assertThat(plan("").err())
+                .contains("the rollback by", "changed added, gone, z in " + name, "--force=emergency-step");
         assertThat(plan("").out()).isEqualTo("0 changes\n");
         git.write(name + ".yml", "{z: 1, gone: 1, a: 3, b: 3}");
         assertThat(plan("--check").exitCode())

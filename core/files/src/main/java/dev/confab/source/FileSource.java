@@ -83,7 +83,7 @@ public final class FileSource implements AutoCloseable {
 
     /**
      * Publishes the files as they are now, once they are at rest and this node is ready, also where they did not change, or this
-     * node is behind.
+     * node is behind. What a rollback or {@code flag off} took away stays away.
      *
      * @return a future of how the source stands after one attempt; what went wrong is in {@link SourceStatus#problem}. It fails
      *     with {@link ClosedException} where the source is closed before

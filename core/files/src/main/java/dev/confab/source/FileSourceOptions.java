@@ -171,6 +171,7 @@ public final class FileSourceOptions {
         /**
          * Publishes files although they break a list, a flag or the like; see {@link dev.confab.model.BreakingWriteException}. The reason of
          * each commit says so. By default the source reports them, and tries again when they or the cluster's values change.
+         * It also undoes a rollback or {@code flag off}, so prefer {@link #force(String, String...)}.
          */
         public Builder force() {
             force = force.and(Force.ALL);

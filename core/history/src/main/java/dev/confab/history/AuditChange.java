@@ -10,7 +10,7 @@ import java.util.Set;
  * @param what {@code value}; or {@code label}, {@code rollback}, {@code compaction} of what was, or with a key a stored bound of the history, {@code expiry} of a temporary value,
  *     {@code scheduled} for a change that takes effect later, {@code rollout} with its {@code candidate} and {@code rollout-label}, {@code pinned-voter}, {@code grant},
  *     {@code dropped} for each key of a scheduled change that was dropped, {@code limit} with its name as the key, {@code rules} for their version,
- *     {@code order} if only that changed, {@code access-mode}, {@code seal} with the ids of the old and the new key, or what else Confab keeps of the namespace
+ *     {@code order} if only that changed, {@code ended-step} for an emergency step that a file has ended, {@code access-mode}, {@code seal} with the ids of the old and the new key, or what else Confab keeps of the namespace
  * @param namespace the one that it concerns, {@code .confab/*} for all, or {@code *} for a grant, the mode, a limit or the rules; empty for a scheduled change or rollout, which may concern several
  * @param key the key, the label's name, the principal of a grant, or the id of the scheduled change or rollout; empty if it concerns the namespace as a whole
  * @param before absent where there was none, and where the change was refused. If the history lacks the earlier limits, all are listed without it
@@ -23,6 +23,7 @@ public record AuditChange(String what, String namespace, String key, Optional<St
             "label",
             "rollback",
             "compaction",
+            "ended-step",
             "expiry",
             "scheduled",
             "rollout",

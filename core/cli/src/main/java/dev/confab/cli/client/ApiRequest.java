@@ -123,7 +123,7 @@ public record ApiRequest(
     /** Whether it may change something. */
     boolean isWrite() {
         return !method.equals("GET")
-                && !path.equals("/v1/searches")
+                && !List.of("/v1/searches", "/v1/plans", "/v1/emergency-steps").contains(path)
                 && !path.startsWith("/v1/flag-trials/")
                 && !query.contains("dryRun=true");
     }

@@ -13,10 +13,11 @@ import dev.confab.internal.api.message.AccessMessages.GrantAdvice;
 import dev.confab.internal.api.message.AccessMessages.PermissionView;
 import dev.confab.internal.api.message.AccessMessages.SealList;
 import dev.confab.internal.api.message.AccessMessages.SealView;
-import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.internal.api.message.HistoryMessages.LabelsView;
 import dev.confab.internal.api.message.NodeMessages.HeadView;
 import dev.confab.internal.api.message.NodeMessages.SetupView;
+import dev.confab.internal.api.message.PlanMessages.StepsBody;
+import dev.confab.internal.api.message.PlanMessages.StepsView;
 import dev.confab.internal.api.message.RolloutMessages.EvidenceView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.RolloutMessages.RolloutView;
@@ -31,11 +32,11 @@ import dev.confab.internal.api.message.ValueMessages.SchemaView;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.api.plan.ClusterReader;
+import dev.confab.internal.emergency.OpenSteps;
 import dev.confab.internal.findings.Code;
 import dev.confab.internal.findings.Force;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
-import dev.confab.internal.text.ReleasedText;
 import dev.confab.internal.write.ClientSealing;
 import dev.confab.sealing.PublicSealKey;
 import java.util.ArrayList;
@@ -63,17 +64,13 @@ public final class ClusterClient implements ClusterReader {
 
     static final String PREFERENCE_APPLIED = "Preference-Applied";
 
-    private static final int PAGE_COMMITS = 1_000;
-
     private final Endpoint endpoint;
     private final ConfabCommand program;
     private @Nullable Map<String, PublicSealKey> seals;
     private Force waiver = Force.NONE;
-    private Force repeatedWith = Force.NONE;
     private @Nullable HeadView lastHead;
     private boolean isSynced;
     private boolean hasWrittenSinceSync;
-    private boolean hasAwaitedHistory;
     private @Nullable Problem missedSync;
     private boolean hasSaidThatKeysNeedAMember;
 
@@ -110,12 +107,10 @@ public final class ClusterClient implements ClusterReader {
     /** From now on a write that is refused only for such findings is repeated by force. */
     public void waive(Force given, boolean isRaw) {
         waiver = isRaw ? given.and(Force.of(Code.PLACEHOLDER)) : given;
-        // --raw alone must work with nodes of 1.0.0. Its force overrules only what the node has just named.
-        repeatedWith = given.isNone() ? Force.ALL : waiver;
     }
 
     private boolean isWaived(ApiRequest request, Problem problem) {
-        return !request.forcedBy(repeatedWith).force().equals(request.force())
+        return !request.forcedBy(waiver).force().equals(request.force())
                 && problem.type() == Problem.Type.BREAKING_WRITE
                 && problem.findings().stream().allMatch(waiver::covers);
     }
@@ -130,7 +125,7 @@ public final class ClusterClient implements ClusterReader {
         if (response.status() >= 400) {
             Problem problem = Problem.read(JsonObject.parse(response.text()));
             if (isWaived(request, problem)) {
-                return exchange(request.forcedBy(repeatedWith));
+                return exchange(request.forcedBy(waiver));
             }
             throw explained(problem);
         }
@@ -170,7 +165,7 @@ public final class ClusterClient implements ClusterReader {
         DryRunView answer = send(write.with("dryRun", true), DryRunView.class);
         Optional<Problem> refusal = answer.refusal().map(Problem::read).map(this::explained);
         return refusal.filter(problem -> isWaived(write, problem)).isPresent()
-                ? dryRun(write.forcedBy(repeatedWith))
+                ? dryRun(write.forcedBy(waiver))
                 : answer;
     }
 
@@ -379,24 +374,9 @@ public final class ClusterClient implements ClusterReader {
     }
 
     @Override
-    public Optional<CommitPage> commits(String namespace, long upTo) {
-        try {
-            if (!hasAwaitedHistory && !hasHistory()) {
-                throw new Problem(
-                        Problem.Type.NO_QUORUM, "the node is still fetching its history; try a longer --timeout");
-            }
-            hasAwaitedHistory = true;
-            ApiRequest request = ApiRequest.inNamespace("GET", "history", namespace)
-                    .with("last", PAGE_COMMITS)
-                    .with("upTo", upTo)
-                    .with("pageBytes", PAGE_BYTES);
-            return Optional.of(send(request, CommitPage.class));
-        } catch (Problem e) {
-            if (!ReleasedText.NO_HISTORY.begins(String.valueOf(e.getMessage()))) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+    public Map<String, OpenSteps> openSteps(StepsBody asked) {
+        return send(ApiRequest.of("POST", "emergency-steps").withBody(asked), StepsView.class)
+                .namespaces();
     }
 
     /** Warns if the namespace has had no key so far: its name may be misspelt. */

@@ -127,7 +127,9 @@ public final class HttpEndpoint implements Endpoint {
     private static boolean isUnknownRequest(Response response) {
         return switch (response.status()) {
             case 400 ->
-                ReleasedText.UNKNOWN_PARAMETER.begins(problemOf(response).detail());
+                ReleasedText.UNKNOWN_PARAMETER.begins(problemOf(response).detail())
+                        || ReleasedText.PATCH_WITHOUT_STEPS.begins(
+                                problemOf(response).detail());
             case 404 -> ReleasedText.UNKNOWN_ROUTE.begins(problemOf(response).detail());
             default -> response.status() == 405;
         };

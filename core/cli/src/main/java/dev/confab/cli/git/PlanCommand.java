@@ -5,9 +5,11 @@ import dev.confab.cli.Diff;
 import dev.confab.cli.DiffContext;
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.Failure;
+import dev.confab.cli.NodeTooOldException;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.WarningFilter;
+import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.node.StatusReport;
 import dev.confab.cli.rollout.RolloutNotices;
@@ -25,13 +27,17 @@ import dev.confab.internal.api.message.PlanMessages.SavedPlan;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
 import dev.confab.internal.api.plan.Planner;
+import dev.confab.internal.api.plan.SealedTexts;
 import dev.confab.internal.checks.FlagWarnings;
 import dev.confab.internal.checks.OffFlags;
 import dev.confab.internal.directory.ConfigDirectory;
 import dev.confab.internal.directory.NamespaceFiles;
 import dev.confab.internal.directory.SchemaFile;
 import dev.confab.internal.findings.Code;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.text.Escapes;
+import dev.confab.internal.text.NameList;
 import dev.confab.internal.text.ReleasedText;
 import dev.confab.model.Finding;
 import java.nio.file.Path;
@@ -131,17 +137,13 @@ public final class PlanCommand extends ClusterCommand {
                 isPruning,
                 force.get().covers(Code.EMERGENCY_STEP));
         for (int attempt = 1; ; attempt++) {
-            PlanView view = new Planner(body, cluster).plan();
+            PlanView view = plan(cluster, body);
             List<Finding> ofFiles = fileRefusals.ofPlan(files, view.plan());
             if (!view.refusals().isEmpty()) {
-                throw new RefusedException(FileRefusals.lines(view.refusals(), ofFiles));
+                throw refusal(cluster, view, FileRefusals.lines(view.refusals(), ofFiles));
             }
             try {
-                DryRunView dryRun = withoutRepeats(
-                        cluster.dryRun(
-                                PlanFile.patch(view.plan()).forcedBy(force.get().without(Code.EMERGENCY_STEP))),
-                        view.plan());
-                dryRun = fileRefusals.addTo(dryRun, ofFiles);
+                DryRunView dryRun = fileRefusals.addTo(dryRun(cluster, view), ofFiles);
                 warn(cluster, view);
                 dryRun.warnings().forEach(program()::warn);
                 if (dryRun.refusal().isPresent()) {
@@ -156,6 +158,51 @@ public final class PlanCommand extends ClusterCommand {
                 }
             }
         }
+    }
+
+    /** A node of 1.0.0 does not name its emergency steps, but keeps them in a plan of its own. */
+    private static PlanView plan(ClusterClient cluster, PlanBody body) {
+        try {
+            return new Planner(body, cluster).plan();
+        } catch (NodeTooOldException e) {
+            return cluster.send(ApiRequest.of("POST", "plans").withBody(body), PlanView.class);
+        }
+    }
+
+    private DryRunView dryRun(ClusterClient cluster, PlanView view) {
+        ApiRequest patch = PlanFile.patch(view.plan());
+        DryRunView dryRun = cluster.dryRun(patch.forcedBy(force.get().without(Code.EMERGENCY_STEP)));
+        dryRun.refusal()
+                .map(Problem::read)
+                .filter(problem -> problem.type() == Problem.Type.BREAKING_WRITE)
+                .ifPresent(problem -> {
+                    // A node looks for warnings only in a write that it accepts.
+                    DryRunView forced = withoutRepeats(cluster.dryRun(patch.forcedBy(Force.ALL)), view.plan());
+                    forced.findings().stream()
+                            .filter(finding -> !problem.findings().contains(finding)
+                                    && !dryRun.findings().contains(finding))
+                            .forEach(finding -> program().warn(finding.message()));
+                });
+        return withoutRepeats(dryRun, view.plan());
+    }
+
+    /** Adds the warnings and the dry run's refusal, so that one round shows all. Skips the dry run if it would send plaintext for a sealed namespace. */
+    private RefusedException refusal(ClusterClient cluster, PlanView view, List<String> refusals) {
+        view.warnings().forEach(program()::warn);
+        RefusedException refusal = new RefusedException(refusals);
+        SealedTexts sealed = new SealedTexts(cluster);
+        if (files.values().entrySet().stream()
+                .anyMatch(
+                        file -> sealed.plaintext(file.getKey(), file.getValue()).isPresent())) {
+            return refusal;
+        }
+        DryRunView dryRun = dryRun(cluster, view);
+        dryRun.warnings().forEach(program()::warn);
+        return new RefusedException(refusal.getMessage()
+                + dryRun.refusal()
+                        .map(Problem::read)
+                        .map(problem -> "\n" + Failure.text(problem))
+                        .orElse(""));
     }
 
     /** The plan itself names each schedule that its reader may read, and each flag that it switches on. */
@@ -193,6 +240,11 @@ public final class PlanCommand extends ClusterCommand {
                 .forEach((id, left) -> notes.append(StatusReport.lines("left to rollout " + id + ": ", left)));
         notes.append(
                 StatusReport.lines("the files no longer have its values, so apply aborts rollout ", plan.aborts()));
+        if (!view.endsSteps().isEmpty()) {
+            notes.append(Escapes.line("the files no longer have what an emergency step took away, so apply ends it for "
+                            + NameList.of(view.endsSteps()))
+                    + "\n");
+        }
         Map<String, List<?>> places = new TreeMap<>();
         differences.forEach(diff -> places.put(diff.namespace(), diff.moves()));
         places.values().removeIf(List::isEmpty);
@@ -212,6 +264,7 @@ public final class PlanCommand extends ClusterCommand {
                                 .with("leftTemporary", plan.leftTemporary())
                                 .with("leftOff", view.leftOff())
                                 .with("leftRolledBack", view.leftRolledBack())
+                                .with("endsSteps", view.endsSteps())
                                 .with("abortedValues", view.abortedValues())
                                 .with(
                                         "warnings",

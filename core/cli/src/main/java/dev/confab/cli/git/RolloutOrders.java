@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The orders of a plan that is rolled out. A rollout has only values, so the places of its new keys are stored before it starts. That
- * changes nothing for the nodes without these keys.
+ * The orders of a plan that is rolled out. A rollout has only values, so the places of its new keys and the ends of emergency steps are stored
+ * before it starts. That changes nothing for the nodes without these keys.
  */
 final class RolloutOrders {
 
@@ -31,11 +31,12 @@ final class RolloutOrders {
             Optional<List<String>> order = patch.order()
                     .filter(keys -> !keys.isEmpty())
                     .flatMap(keys -> storableOrder(namespace, patch, cluster.valuesInOrder(namespace), warn));
-            patches.put(namespace, new NamespacePatch(Optional.empty(), Optional.empty(), order));
+            patches.put(namespace, new NamespacePatch(Optional.empty(), Optional.empty(), order, patch.endedSteps()));
         });
-        boolean hasOrder =
-                patches.values().stream().anyMatch(patch -> patch.order().isPresent());
-        return hasOrder ? Optional.of(new PatchBody(patches)) : Optional.empty();
+        boolean isNeeded = patches.values().stream()
+                .anyMatch(
+                        patch -> patch.order().isPresent() || patch.endedSteps().isPresent());
+        return isNeeded ? Optional.of(new PatchBody(patches)) : Optional.empty();
     }
 
     private static Optional<List<String>> storableOrder(

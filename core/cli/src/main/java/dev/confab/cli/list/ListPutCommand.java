@@ -140,7 +140,10 @@ final class ListPutCommand extends NamespaceWriteCommand {
         }
         if (!isSorted && !present.keySet().containsAll(keys)) {
             var patch = new NamespacePatch(
-                    Optional.empty(), Optional.empty(), Optional.of(OrderChange.withoutMoves(present, keys)));
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(OrderChange.withoutMoves(present, keys)),
+                    Optional.empty());
             cluster.send(
                     request("PATCH", "namespaces").withBody(new PatchBody(Map.of(namespace, patch))), WriteView.class);
         }

@@ -9,7 +9,7 @@ enum Finding {
     UNPROTECTED(
             "These look like secrets, and the directory is meant for Git. Seal them with --public-key, or give --plain-secrets. This guess can miss some: add them with --secret. If one is not a secret, name it with --not-secret"),
     CHANGED_PASSWORD(
-            "These passwords have a ${ beside other text, which applications take for a placeholder. If it is text, write $${ on the old server. If it is a placeholder, give --force, and also to confab apply"),
+            "These passwords have a ${ beside other text, which applications take for a placeholder. If it is text, write $${ on the old server. If it is a placeholder, give --force here, and --force=placeholder to confab plan and confab apply"),
     OTHER_VALUE("These have another value in Confab"),
     MISSING("The old server has these, and Confab does not"),
     ADDED(

@@ -1,16 +1,25 @@
 package dev.confab.cli.types;
 
+import dev.confab.cli.NodeTooOldException;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.client.ClusterClient.Outgoing;
 import dev.confab.cli.rollout.RolloutNotices;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.NodeMessages.HeadView;
+import dev.confab.internal.api.message.PlanMessages.StepsBody;
 import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
 import dev.confab.internal.api.message.WriteMessages.PatchBody;
+import dev.confab.internal.emergency.OpenSteps;
+import dev.confab.internal.emergency.StepGuard;
+import dev.confab.internal.findings.Code;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.format.TypedValue;
+import dev.confab.internal.state.GuardedFile;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.write.ClientSealing;
+import dev.confab.model.BreakingWriteException;
+import dev.confab.model.Finding;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,11 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The write of {@code import --keep-types} and {@code --keep-comments}: values and rules as one commit. The API's import takes no rules, so this is a patch, which
- * must name the keys to remove. It is valid only while the namespace and its schema stay as they were read. Used once.
+ * must name the keys to remove and respect emergency steps itself. It is valid only while the namespace and its schema stay as they were read. Used once.
  */
 public final class ImportWithRules {
 
@@ -40,6 +50,7 @@ public final class ImportWithRules {
     private final boolean isReplacing;
     private final HeadView head;
     private final Map<String, String> stored;
+    private final GuardedFile guarded;
     private final Set<String> replacedKeys;
     private final LayerSchemas before;
     private final LayerSchemas typed;
@@ -48,15 +59,21 @@ public final class ImportWithRules {
 
     /** Reads the namespace and its schemas, and chooses the rules. Types go first: losing one changes what a program reads. */
     public ImportWithRules(
-            ClusterClient cluster, String namespace, ImportedFile file, Set<Kept> kept, boolean isReplacing) {
+            ClusterClient cluster,
+            String namespace,
+            ImportedFile file,
+            Set<Kept> kept,
+            boolean isReplacing,
+            Force force) {
         this.cluster = cluster;
         this.namespace = namespace;
-        this.values = file.values();
         this.types = file.types();
         this.kept = kept;
         this.isReplacing = isReplacing;
         this.head = cluster.head(); // first, so that the condition covers all that is read
-        this.stored = cluster.values(namespace);
+        this.stored = cluster.valuesInOrder(namespace);
+        this.guarded = guard(file.values(), force);
+        this.values = guarded.values();
         this.replacedKeys = isReplacing ? stored.keySet() : KeyGroups.replaced(values.keySet(), stored.keySet());
         this.before = LayerSchemas.read(cluster, namespace);
         this.typed = kept.contains(Kept.TYPES) ? TypeRules.choose(before, types, keysAfter()) : before;
@@ -64,6 +81,26 @@ public final class ImportWithRules {
                 ? Optional.of(new CommentRules(typed, file, this::changesStoredValue))
                 : Optional.empty();
         this.after = comments.map(CommentRules::schemas).orElse(typed);
+    }
+
+    /** The open steps of that namespace. A node of 1.0.0 cannot tell, and guards no import either. */
+    public static OpenSteps openSteps(ClusterClient cluster, String namespace) {
+        try {
+            return cluster.openSteps(new StepsBody(List.of(namespace), Optional.empty()))
+                    .getOrDefault(namespace, OpenSteps.NONE);
+        } catch (NodeTooOldException e) {
+            return new OpenSteps(List.of(), Optional.of("this node is too old to name its emergency steps"));
+        }
+    }
+
+    private GuardedFile guard(Map<String, String> file, Force force) {
+        OpenSteps open = openSteps(cluster, namespace);
+        if (open.isEmpty()) {
+            return GuardedFile.asItIs(file);
+        }
+        StepGuard.Write write = new StepGuard.Write(
+                namespace, stored, file, isReplacing, cluster.sealing(namespace).encryption());
+        return StepGuard.guard(write, open, force.covers(Code.EMERGENCY_STEP));
     }
 
     private boolean changesStoredValue(String key) {
@@ -78,11 +115,12 @@ public final class ImportWithRules {
         return keys;
     }
 
-    /** Names the keys whose types no rule keeps. */
+    /** Names the keys that are left alone, and those whose types no rule keeps. */
     public List<String> warnings() {
         Optional<String> ofTypes =
                 kept.contains(Kept.TYPES) ? TypeWarning.ofKeptTypes(types, after) : TypeWarning.of(types, after);
-        return ofTypes.stream().toList();
+        return Stream.concat(guarded.warnings().stream().map(Finding::message), ofTypes.stream())
+                .toList();
     }
 
     /** Empty unless comments are kept. */
@@ -92,6 +130,14 @@ public final class ImportWithRules {
 
     /** Returns the texts to send, and a refusal that the node would not make. Plaintext that it cannot see is checked against the new rules. */
     public Outgoing outgoing() {
+        Outgoing outgoing = checkedValues();
+        return guarded.refusals().isEmpty()
+                ? outgoing
+                : new Outgoing(
+                        outgoing.values(), Optional.of(Problem.of(new BreakingWriteException(guarded.refusals()))));
+    }
+
+    private Outgoing checkedValues() {
         Outgoing outgoing = cluster.sealIfNeeded(namespace, values, isReplacing);
         if (!after.isSealed() || cluster.member().isPresent()) {
             return new Outgoing(outgoing.values(), outgoing.refusal().or(() -> abortByDescription(outgoing.values())));
@@ -134,11 +180,11 @@ public final class ImportWithRules {
     }
 
     private ApiRequest request(Map<String, String> texts, LayerSchemas schemas) {
-        Map<String, @Nullable String> changes = new TreeMap<>();
-        replacedKeys.forEach(key -> changes.put(key, null));
-        changes.putAll(texts);
-        Optional<List<String>> order = Optional.of(List.copyOf(values.keySet()));
-        NamespacePatch patch = new NamespacePatch(Optional.of(changes), Optional.of(ruleChanges(schemas)), order);
+        Map<String, @Nullable String> changes = guarded.replacing(replacedKeys);
+        changes.replaceAll((key, value) -> value == null ? null : texts.get(key));
+        Optional<List<String>> order = Optional.of(List.copyOf(values.keySet())).filter(keys -> !keys.isEmpty());
+        Optional<List<String>> ends = Optional.of(guarded.ends()).filter(marks -> !marks.isEmpty());
+        NamespacePatch patch = new NamespacePatch(Optional.of(changes), Optional.of(ruleChanges(schemas)), order, ends);
         return ApiRequest.of("PATCH", "namespaces")
                 .withBody(new PatchBody(Map.of(namespace, patch)))
                 .ifUnchangedSince(head.position());

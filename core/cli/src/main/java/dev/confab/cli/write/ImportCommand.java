@@ -1,6 +1,7 @@
 package dev.confab.cli.write;
 
 import dev.confab.cli.Diff;
+import dev.confab.cli.NodeTooOldException;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.TextInput;
@@ -14,6 +15,7 @@ import dev.confab.cli.types.ImportedFile;
 import dev.confab.format.ConfigFormat;
 import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
+import dev.confab.internal.api.message.PlanMessages.StepsBody;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.ImportBody;
 import dev.confab.internal.format.FileComments;
@@ -28,6 +30,7 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -93,11 +96,31 @@ public final class ImportCommand extends NamespaceWriteCommand {
         SealedOption.warnOfSealedTexts(cluster, namespace, values);
         warnOfTemporaryValues(cluster, values);
         Map<String, ?> dropped = isKeepingComments ? Map.of() : warnOfLostComments(cluster, imported);
-        if (isKeepingTypes || isKeepingComments) {
+        if (isKeepingTypes || isKeepingComments || mustCompareSealedValues(cluster)) {
             return importWithRules(cluster, imported).with("", dropped);
         }
         imported.warnOfLostTypes(cluster, namespace);
+        warnIfUnguarded(cluster);
         return importValues(cluster, values).with("", dropped);
+    }
+
+    private void warnIfUnguarded(ClusterClient cluster) {
+        try {
+            if (cluster.member().isEmpty()) {
+                cluster.openSteps(new StepsBody(List.of(), Optional.empty()));
+            }
+        } catch (NodeTooOldException e) {
+            program()
+                    .warn(
+                            "this node is too old to keep an import from undoing a rollback or a flag off; use another node, or confab plan");
+        }
+    }
+
+    /** Sealing gives a new text each time, so the node could not recognize a value that a step took away. */
+    private boolean mustCompareSealedValues(ClusterClient cluster) {
+        return cluster.member().isEmpty()
+                && cluster.sealKey(namespace).isPresent()
+                && !ImportWithRules.openSteps(cluster, namespace).steps().isEmpty();
     }
 
     private void requireNoSeal(ClusterClient cluster) {
@@ -150,7 +173,8 @@ public final class ImportCommand extends NamespaceWriteCommand {
             if (!isDryRun) {
                 cluster.sync(); // what a lagging node has would end in a conflict
             }
-            ImportWithRules planned = new ImportWithRules(cluster, namespace, imported, kept(), isReplacing);
+            ImportWithRules planned =
+                    new ImportWithRules(cluster, namespace, imported, kept(), isReplacing, force.get());
             if (attempt == 1) {
                 planned.warnings().forEach(program()::warn);
                 planned.comments().ifPresent(this::summarize);

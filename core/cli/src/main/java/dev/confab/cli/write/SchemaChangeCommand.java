@@ -5,10 +5,12 @@ import dev.confab.cli.Report;
 import dev.confab.cli.TextInput;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.api.Problem;
 import dev.confab.internal.api.message.ValueMessages.ViolationView;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.RulesBody;
 import dev.confab.internal.directory.SchemaFile;
+import dev.confab.internal.findings.Code;
 import dev.confab.schema.Rule;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,8 +91,15 @@ abstract class SchemaChangeCommand extends NamespaceWriteCommand {
             DryRunView dryRun = cluster.dryRun(write);
             return withBreaches(DryRunReport.of(cluster.program(), dryRun), dryRun.breaches());
         }
-        Written written = approval.write(cluster, namespace, write);
-        return withBreaches(report(cluster, written), written.answer().breaches());
+        try {
+            Written written = approval.write(cluster, namespace, write);
+            return withBreaches(report(cluster, written), written.answer().breaches());
+        } catch (Problem e) {
+            if (e.type() == Problem.Type.INVALID_VALUE && force.get().isNone()) {
+                program().warn("to set rules that stored values break, add --force=" + Code.STORED_VALUE.text());
+            }
+            throw e;
+        }
     }
 
     /** Only a change that is forced has any. */

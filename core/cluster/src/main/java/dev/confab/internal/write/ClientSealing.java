@@ -44,6 +44,11 @@ public final class ClientSealing {
         this.encryption = new Encryption(keyring);
     }
 
+    /** Opens stored values with the user's keys. */
+    public Encryption encryption() {
+        return encryption;
+    }
+
     /** Returns the texts to send, with null for a key that is removed. A value that is stored already keeps its text, so that it counts as unchanged. */
     public SortedMap<String, @Nullable String> seal(
             PublicSealKey sealTo, Map<String, ? extends @Nullable String> values) {

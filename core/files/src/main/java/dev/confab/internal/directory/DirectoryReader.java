@@ -131,6 +131,12 @@ final class DirectoryReader {
                 .filter(profile -> !profile.equals("default"))
                 .toList();
         knownProfiles.add(parsed);
+        if (values.isEmpty() && !known.isEmpty()) {
+            throw new UnusableFileException(Escapes.line(file + " has no value for "
+                    + (profiles.isEmpty() ? "the default profile" : String.join(", ", profiles))
+                    + ", only documents for " + String.join(", ", known)
+                    + "; correct the profiles, or give the file a value for them"));
+        }
         FileWriteCheck check = parsed.check(file.toString(), profiles);
         if (!check.isEmpty()) {
             read.checks().put(namespace, check);

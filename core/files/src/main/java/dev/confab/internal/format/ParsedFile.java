@@ -71,7 +71,7 @@ public final class ParsedFile {
                 .toList();
     }
 
-    /** @param name the name of the file in messages */
+    /** Returns the check of its write, whose messages call it by that name. */
     public FileWriteCheck check(String name, List<String> profiles) {
         Map<String, Scalar> scalars = ProfileFilter.scalars(source, documents, new LinkedHashSet<>(profiles));
         return new FileWriteCheck(

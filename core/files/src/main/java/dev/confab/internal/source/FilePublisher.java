@@ -9,6 +9,7 @@ import dev.confab.internal.text.Log;
 import dev.confab.internal.text.Shortage;
 import dev.confab.model.BreakingWriteException;
 import dev.confab.model.ClosedException;
+import dev.confab.model.Finding;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.LimitExceededException;
 import dev.confab.model.NoQuorumException;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -244,7 +246,7 @@ public final class FilePublisher {
     private void decide(SortedMap<String, String> files, long nowNanos) throws SourceException {
         id = null;
         requireAny(files);
-        PublicationPlan plan = new PublicationPlan(options, files, new SealedFiles(seals, target.keyring()));
+        PublicationPlan plan = new PublicationPlan(options, target, files, new SealedFiles(seals, target.keyring()));
         id = plan.id();
         // One state for the verdict and the condition, or a commit between them would be missed.
         State state = target.state();
@@ -259,10 +261,10 @@ public final class FilePublisher {
             return;
         }
         try {
-            plan.publication(state, target.node(), isForced, followed, git(), disk)
+            plan.publication(state, conflicts >= CONFLICTS_MAX, isForced, followed, git(), disk)
                     .ifPresent(this::write);
-        } catch (BreakingWriteException e) { // a check of the files, which another state may pass too
-            isBreaking = true;
+        } catch (BreakingWriteException | NoQuorumException e) {
+            isBreaking = e instanceof BreakingWriteException;
             onFailure(e, nowNanos);
         }
     }
@@ -360,7 +362,8 @@ public final class FilePublisher {
                 outcome.revision(),
                 options.name(),
                 publication.files().size());
-        outcome.warnings().forEach(warning -> log.warn("[{}] source {}: {}", target.node(), options.name(), warning));
+        Stream.concat(publication.warnings().stream().map(Finding::message), outcome.warnings().stream())
+                .forEach(warning -> log.warn("[{}] source {}: {}", target.node(), options.name(), warning));
         boolean isStillWanted = publication.files().equals(fileDebouncer.settled());
         concluded = publication.id();
         followed = Set.copyOf(publication.files().keySet());

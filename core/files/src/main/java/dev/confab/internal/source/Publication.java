@@ -1,6 +1,8 @@
 package dev.confab.internal.source;
 
 import dev.confab.internal.state.Command;
+import dev.confab.model.Finding;
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -8,5 +10,7 @@ import java.util.SortedMap;
  *
  * @param files checksums by name, of what it publishes
  * @param id of the content
+ * @param warnings of the keys that it leaves out
  */
-record Publication(SortedMap<String, String> files, String id, String reason, Command.Assign command) {}
+record Publication(
+        SortedMap<String, String> files, String id, String reason, Command.Assign command, List<Finding> warnings) {}

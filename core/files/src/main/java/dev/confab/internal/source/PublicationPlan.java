@@ -2,12 +2,14 @@ package dev.confab.internal.source;
 
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.GuardedFile;
 import dev.confab.internal.state.Namespace;
-import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.access.Requirements;
+import dev.confab.model.BreakingWriteException;
 import dev.confab.model.Condition;
+import dev.confab.model.Finding;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
 import dev.confab.source.SourceProblem;
@@ -25,15 +27,19 @@ import org.jspecify.annotations.Nullable;
 final class PublicationPlan {
 
     private final SourceOptions options;
+    private final PublicationTarget target;
     private final SortedMap<String, String> files;
     private final SealedFiles sealed;
     private final SortedMap<String, FileEntry> entries = new TreeMap<>();
     private final SortedMap<String, String> texts = new TreeMap<>();
 
     /** @param files checksums by name */
-    PublicationPlan(SourceOptions options, SortedMap<String, String> files, SealedFiles sealed) throws SourceException {
+    PublicationPlan(
+            SourceOptions options, PublicationTarget target, SortedMap<String, String> files, SealedFiles sealed)
+            throws SourceException {
         this.sealed = sealed;
         this.options = options;
+        this.target = target;
         this.files = files;
         Map<String, String> owners = new HashMap<>();
         for (Map.Entry<String, String> file : files.entrySet()) {
@@ -58,13 +64,19 @@ final class PublicationPlan {
     /**
      * What publishes it after what is published now.
      *
-     * @param node the name of this node
+     * @param isBusy whether the last attempts met conflicts. A file that needs no condition then gets none
      * @param isForced write all files, also those that did not change since they were published
      * @param followed names of files that this node had before
      * @return absent where a file changes just now
+     * @throws BreakingWriteException if a file would undo part of an emergency step
      */
     Optional<Publication> publication(
-            State state, String node, boolean isForced, Set<String> followed, Optional<String> git, WatchedFiles disk)
+            State state,
+            boolean isBusy,
+            boolean isForced,
+            Set<String> followed,
+            Optional<String> git,
+            WatchedFiles disk)
             throws SourceException {
         String record = SystemNamespaces.source(options.name());
         PublicationRecord publicationRecord = PublicationRecord.of(state.namespace(record));
@@ -74,6 +86,7 @@ final class PublicationPlan {
                         && texts.get(name).equals(publicationRecord.files().get(name)));
         List<Condition> conditions = new ArrayList<>();
         List<Assignment> assignments = new ArrayList<>();
+        List<Finding> warnings = new ArrayList<>();
         for (String name : changed.keySet()) {
             FileEntry entry = entries.get(name);
             Namespace present = state.namespace(entry.namespace());
@@ -81,9 +94,10 @@ final class PublicationPlan {
             if (values.isEmpty()) {
                 return Optional.empty();
             }
-            Assignment assignment = assignment(name, entry, present, values.get());
-            assignments.addAll(OrderWrites.with(state, assignment, OrderWrites.keysOf(values.get())));
-            if (entry.mode() == ImportMode.MERGE) {
+            GuardedFile file = guard(state, entry.namespace(), entry.mode(), values.get(), warnings);
+            assignments.addAll(file.assignments(state, assignment(name, entry, present, file.values())));
+            // Otherwise the condition only keeps it from undoing a step that this node has not heard of.
+            if (entry.mode() == ImportMode.MERGE || !file.left().isEmpty() || !isBusy) {
                 conditions.add(new Condition.Unchanged(entry.namespace(), present.revision()));
             }
         }
@@ -91,16 +105,34 @@ final class PublicationPlan {
             return Optional.empty();
         }
         List<String> gone = gone(publicationRecord);
-        emptied(publicationRecord, followed)
-                .forEach(empty -> assignments.addAll(OrderWrites.with(state, empty, List.of())));
-        assignments.add(record(record, publicationRecord.followedBy(texts, git, node)));
+        for (String namespace : emptied(publicationRecord, followed)) {
+            GuardedFile none = guard(state, namespace, ImportMode.REPLACE, Map.of(), warnings);
+            assignments.addAll(none.assignments(
+                    state, new Assignment(namespace, ImportMode.REPLACE, new TreeMap<>(none.values()))));
+            if (!none.left().isEmpty() || !isBusy) {
+                conditions.add(new Condition.Unchanged(
+                        namespace, state.namespace(namespace).revision()));
+            }
+        }
+        assignments.add(record(record, publicationRecord.followedBy(texts, git, target.node())));
         long reasonBytes = state.settings().limits().max(Limit.REASON_BYTES);
         conditions.add(new Condition.Unchanged(record, publicationRecord.revision()));
         return Optional.of(new Publication(
                 files,
                 id(),
                 PublicationReason.of(changed, gone, git, reasonBytes),
-                new Command.Assign(conditions, assignments)));
+                new Command.Assign(conditions, assignments),
+                warnings));
+    }
+
+    private GuardedFile guard(
+            State state, String namespace, ImportMode mode, Map<String, String> values, List<Finding> warnings) {
+        GuardedFile file = target.guard(state, options.force(), namespace, mode, values);
+        if (!file.refusals().isEmpty()) {
+            throw new BreakingWriteException(file.refusals());
+        }
+        warnings.addAll(file.warnings());
+        return file;
     }
 
     /** Returns why a file for a sealed prefix could not be published now, also if it was before; null if all could. */
@@ -178,7 +210,7 @@ final class PublicationPlan {
     }
 
     /** Only what this node had and has no more: one that starts with fewer files than others have removes nothing. */
-    private List<Assignment> emptied(PublicationRecord publicationRecord, Set<String> followed) {
+    private List<String> emptied(PublicationRecord publicationRecord, Set<String> followed) {
         if (!options.content().isEmptyAllowed()) {
             return List.of();
         }
@@ -189,7 +221,6 @@ final class PublicationPlan {
         return Requirements.fileNamespaces(dropped).stream()
                 .filter(namespace -> !present.contains(namespace))
                 .distinct()
-                .map(namespace -> new Assignment(namespace, ImportMode.REPLACE, new TreeMap<>()))
                 .toList();
     }
 }

@@ -3,8 +3,11 @@ package dev.confab.internal.source;
 import dev.confab.internal.findings.Force;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.GuardedFile;
 import dev.confab.internal.state.State;
+import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,13 @@ public interface PublicationTarget {
 
     /** The private keys of the node. */
     Keyring keyring();
+
+    /**
+     * Returns what may be written of a file in that state. Blocks on the history.
+     *
+     * @throws dev.confab.model.NoQuorumException if that cannot be read now
+     */
+    GuardedFile guard(State state, Force force, String namespace, ImportMode mode, Map<String, String> values);
 
     /**
      * Writes it. Does not block; the future completes on any thread, once {@link #state} shows what was decided.

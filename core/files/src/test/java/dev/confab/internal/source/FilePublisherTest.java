@@ -418,8 +418,8 @@ final class FilePublisherTest {
         village.passSeconds(100);
         assertThat(node.problems)
                 .singleElement()
-                .satisfies(
-                        problem -> assertThat(problem.message()).contains("n breaks a rule [parent-rule]", "force()"));
+                .satisfies(problem -> assertThat(problem.message())
+                        .contains("n breaks a rule [parent-rule]", "force(\"parent-rule\")"));
         assertThat(village.value(ORDERS, "n")).isEqualTo("null");
 
         village.put("prod", "other", "1");

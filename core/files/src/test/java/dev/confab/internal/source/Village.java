@@ -9,6 +9,7 @@ import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Commit;
 import dev.confab.internal.state.Decision;
+import dev.confab.internal.state.GuardedFile;
 import dev.confab.internal.state.Limits;
 import dev.confab.internal.state.Request;
 import dev.confab.internal.state.Rules;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -188,6 +190,12 @@ final class Village {
         @Override
         public boolean isReady() {
             return isReady;
+        }
+
+        @Override
+        public GuardedFile guard(
+                State state, Force force, String namespace, ImportMode mode, Map<String, String> values) {
+            return GuardedFile.asItIs(values);
         }
 
         @Override

@@ -8,6 +8,7 @@ import dev.confab.internal.state.Cause;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.ClusterSettings;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.EndedSteps;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.RolloutText;
 import dev.confab.internal.state.seal.SealedText;
@@ -66,12 +67,13 @@ final class AuditEntries {
 
     /** Whether the audit lists the changes of that namespace one by one. */
     static boolean isShown(String namespace) {
-        return !SystemNamespaces.isQuotaUse(namespace) && !SystemNamespaces.isOrder(namespace);
+        return !SystemNamespaces.isQuotaUse(namespace)
+                && (!SystemNamespaces.isOrder(namespace) || EndedSteps.ownerOf(namespace) != null);
     }
 
     /** Whether a change of that stored namespace may be listed under a name that passes the test, or under none. */
     static boolean mayName(String stored, Predicate<String> names) {
-        String subject = SystemNamespaces.subject(stored);
+        String subject = Objects.requireNonNullElse(EndedSteps.ownerOf(stored), SystemNamespaces.subject(stored));
         boolean isShared = SystemNamespaces.isReserved(subject) || stored.equals(SystemNamespaces.ROLLOUT_LABELS);
         return isShared || names.test(subject);
     }
@@ -81,7 +83,7 @@ final class AuditEntries {
         Set<String> named = changes.stream().map(AuditChange::namespace).collect(Collectors.toCollection(HashSet::new));
         for (Change change : commit.changes()) {
             String subject = SystemNamespaces.subject(change.namespace());
-            if (SystemNamespaces.isOrder(change.namespace()) && named.add(subject)) {
+            if (SystemNamespaces.isOrder(change.namespace()) && !isShown(change.namespace()) && named.add(subject)) {
                 changes.add(reordering(subject));
             }
         }
@@ -103,6 +105,10 @@ final class AuditEntries {
         }
         String subject = SystemNamespaces.subject(namespace);
         Texts texts = new Texts(before, after);
+        String owner = EndedSteps.ownerOf(namespace);
+        if (owner != null) {
+            return texts.shown("ended-step", owner, key.split("-", 2)[0], text -> "ended");
+        }
         if (SystemNamespaces.isPending(namespace)) {
             // without what is kept to come: there are values in it, of any keys
             return SystemNamespaces.isExpiry(namespace)

@@ -64,17 +64,6 @@ final class HistoryOperations {
                 call.state().seals().covers(namespace), commits, views(holes), pager.beginning(), pager.next());
     }
 
-    /** One small page, for a reader inside this node that keeps none of it. */
-    static CommitPage piece(Call call, String namespace, HistoryRange range) {
-        HistoryPage page = call.node().history().page(namespace, null, range);
-        return new CommitPage(
-                call.state().seals().covers(namespace),
-                page.commits().stream().map(past -> commit(call, past)).toList(),
-                views(new LinkedHashSet<>(page.holes())),
-                Optional.empty(),
-                page.next().map(HistoryRange::upTo));
-    }
-
     private static List<Hole> views(Set<HistoryRange> holes) {
         return holes.stream()
                 .map(hole -> new Hole(hole.after() + 1, hole.upTo()))

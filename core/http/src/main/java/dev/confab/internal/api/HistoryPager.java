@@ -78,11 +78,6 @@ final class HistoryPager {
         return reserve(call.node().history().auditBytes(range, names, PIECE_BYTES), range.upTo());
     }
 
-    /** For a reader that makes no page, and keeps nothing of one piece when it reads the next. */
-    HistoryRange pieceOf(String name, long upTo) {
-        return piece(name, upTo, PIECE_COMMITS);
-    }
-
     private HistoryRange piece(String name, long upTo, long wanted) {
         return reserve(call.node().history().recordBytes(name, key, range((int) wanted, upTo), PIECE_BYTES), upTo);
     }

@@ -8,6 +8,7 @@ import dev.confab.internal.api.message.WriteMessages.PatchBody;
 import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.EndedSteps;
 import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.Condition;
@@ -59,6 +60,10 @@ final class Imports {
             changes.order().ifPresent(keys -> {
                 write.requireRight(Right.WRITE, namespace);
                 OrderWrites.arranging(call.state(), namespace, keys).ifPresent(orders::add);
+            });
+            changes.endedSteps().ifPresent(marks -> {
+                write.requireRight(Right.WRITE, namespace);
+                EndedSteps.adding(call.state(), namespace, marks).ifPresent(orders::add);
             });
             named.add(call.requireReadable(namespace));
             if (changes.values().isPresent() && call.query().is("setByAll")) {

@@ -1,16 +1,18 @@
 package dev.confab.internal.api;
 
-import dev.confab.internal.api.message.HistoryMessages.CommitPage;
 import dev.confab.internal.api.message.PlanMessages.PlanBody;
+import dev.confab.internal.api.message.PlanMessages.StepsBody;
 import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.ValueMessages.Contents;
 import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.plan.ClusterReader;
 import dev.confab.internal.api.plan.Planner;
+import dev.confab.internal.emergency.OpenSteps;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -22,12 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class PlanOperation implements ClusterReader {
 
     private final Call call;
-    private final HistoryPager pager;
-    private boolean hasAwaitedHistory;
 
     private PlanOperation(Call call) {
         this.call = call;
-        this.pager = new HistoryPager(call, null, null);
     }
 
     static Record plan(Call call) {
@@ -58,14 +57,8 @@ final class PlanOperation implements ClusterReader {
     }
 
     @Override
-    public Optional<CommitPage> commits(String namespace, long upTo) {
-        if (!call.node().history().isOn()) {
-            return Optional.empty();
-        } else if (!hasAwaitedHistory && !NodeOperations.awaitHistory(call)) {
-            throw new Problem(Problem.Type.NO_QUORUM, "this node is still fetching its history; try again");
-        }
-        hasAwaitedHistory = true;
-        return Optional.of(HistoryOperations.piece(call, namespace, pager.pieceOf(namespace, upTo)));
+    public Map<String, OpenSteps> openSteps(StepsBody asked) {
+        return StepOperations.find(call, asked).namespaces();
     }
 
     @Override

@@ -45,6 +45,7 @@ final class Routes {
             Route.direct("PUT /v1/limits", "limit max", BLOCKING, QuotaOperations::setLimit),
             Route.json("POST /v1/searches", "after pageBytes first", QUESTION, KeySearch::answer),
             Route.json("POST /v1/plans", "", QUESTION, PlanOperation::plan),
+            Route.json("POST /v1/emergency-steps", "", QUESTION, StepOperations::list),
             Route.json("GET /v1/rights", "namespace right", MEMORY, NodeOperations::right),
             Route.json("GET /v1/tree", "in after", BLOCKING, TreeOperations::children),
             Route.json("GET /v1/comparisons", "from to start", BLOCKING, TreeOperations::compare),

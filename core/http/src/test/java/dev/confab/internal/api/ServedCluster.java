@@ -92,6 +92,7 @@ final class ServedCluster implements AutoCloseable {
                 GET limits
                 GET grants/advice?principal=user:ann&namespace=NS
                 POST plans {'values':{'NS':{'a':'1'}},'rules':{'NS':{'a':'required'}},'prune':true}
+                POST emergency-steps {'in':'prod'}
                 POST searches?pageBytes=1000 {'text':'a'}
                 PUT keys/NS/a?because=why&as=ann&timeout=10s 1
                 PUT keys/NS/b?expiresAfter=1h 2

@@ -26,7 +26,11 @@ public record Force(boolean isAll, Set<Code> codes) {
         return new Force(false, Set.copyOf(List.of(codes)));
     }
 
-    /** @throws IllegalArgumentException if one is no code */
+    /**
+     * Returns the force for those codes.
+     *
+     * @throws IllegalArgumentException if one is no code
+     */
     public static Force of(String code, String... more) {
         return new Force(
                 false,

@@ -58,7 +58,7 @@ public final class ListKeys {
     }
 
     /** The outermost list whose first item that key is in; null if there is none. */
-    static @Nullable String listStartedBy(String key) {
+    public static @Nullable String listStartedBy(String key) {
         int at = key.indexOf("[0]");
         return at > 0 ? key.substring(0, at) : null;
     }

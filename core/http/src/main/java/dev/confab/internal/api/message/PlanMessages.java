@@ -2,6 +2,7 @@ package dev.confab.internal.api.message;
 
 import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
 import dev.confab.internal.directory.ConfigDirectory;
+import dev.confab.internal.emergency.OpenSteps;
 import dev.confab.internal.json.Json;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,8 @@ public interface PlanMessages {
         /** Returns this plan without its orders. */
         public SavedPlan withoutOrders() {
             Map<String, NamespacePatch> patches = new TreeMap<>(namespaces);
-            patches.replaceAll((name, patch) -> new NamespacePatch(patch.values(), patch.rules(), Optional.empty()));
+            patches.replaceAll((name, patch) ->
+                    new NamespacePatch(patch.values(), patch.rules(), Optional.empty(), patch.endedSteps()));
             return new SavedPlan(position, patches, rollouts, aborts, leftToRollouts, leftTemporary);
         }
 
@@ -66,5 +68,12 @@ public interface PlanMessages {
             List<String> refusals,
             Map<String, String> reordered,
             List<String> leftOff,
-            List<String> leftRolledBack) {}
+            List<String> leftRolledBack,
+            List<String> endsSteps) {}
+
+    /** Asks for the emergency steps of those namespaces, and of all at or below a path; {@code *} stands for everything. */
+    record StepsBody(List<String> namespaces, Optional<String> in) {}
+
+    /** Without the namespaces that have none. */
+    record StepsView(Map<String, OpenSteps> namespaces) {}
 }

@@ -63,7 +63,8 @@ public interface WriteMessages {
     record NamespacePatch(
             @Json.WithNulls Optional<Map<String, @Nullable String>> values,
             @Json.WithNulls Optional<Map<String, @Nullable String>> rules,
-            Optional<List<String>> order) {
+            Optional<List<String>> order,
+            Optional<List<String>> endedSteps) {
 
         public Map<String, @Nullable String> newValues() {
             return values.orElseGet(TreeMap::new);

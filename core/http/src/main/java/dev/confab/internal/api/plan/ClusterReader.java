@@ -1,11 +1,12 @@
 package dev.confab.internal.api.plan;
 
-import dev.confab.internal.api.message.HistoryMessages.CommitPage;
+import dev.confab.internal.api.message.PlanMessages.StepsBody;
 import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.ValueMessages.Contents;
 import dev.confab.internal.api.message.ValueMessages.PendingView;
+import dev.confab.internal.emergency.OpenSteps;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +23,8 @@ public interface ClusterReader {
 
     Set<String> sealedPrefixes();
 
-    /** The newest commits of a namespace up to that revision, with their values as stored; empty if the node keeps no history. */
-    Optional<CommitPage> commits(String namespace, long upTo);
+    /** By namespace, for those that have any. */
+    Map<String, OpenSteps> openSteps(StepsBody asked);
 
     /** Passes on the namespaces at or below the path, or all for null. */
     void forEachNamespace(@Nullable String path, BiConsumer<String, Contents> action);

@@ -60,17 +60,6 @@ public record OrderChange(Kind kind, String move) {
         return KeyMoves.placed(keys, file, added);
     }
 
-    /** Returns the keys of a file, of which some are left as they are: a present one keeps its place, and any other gets none. */
-    static List<String> leaving(Set<String> left, Map<String, String> present, List<String> file) {
-        if (left.isEmpty()) {
-            return file;
-        }
-        List<String> kept = present.keySet().stream().filter(left::contains).toList();
-        List<String> keys = Stream.concat(file.stream().filter(key -> !left.contains(key)), kept.stream())
-                .toList();
-        return KeyMoves.placed(keys, List.copyOf(present.keySet()), kept);
-    }
-
     /** Whether only the fields of items move, in lists that have a changed key, as when an item takes the index of another. */
     public static boolean isWithinLists(Map<String, String> present, List<String> file, Set<String> changed) {
         Map<String, String> lists = new HashMap<>();

@@ -12,8 +12,8 @@ import dev.confab.internal.api.message.ValueMessages.Contents;
 import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
 import dev.confab.internal.directory.SchemaFile;
+import dev.confab.internal.state.GuardedFile;
 import dev.confab.internal.text.NameList;
-import dev.confab.model.Token;
 import dev.confab.schema.Rule;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,11 +21,12 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Compares files with the cluster, and with what the cluster is about to do by itself. Used once. */
@@ -51,17 +52,19 @@ public final class Planner {
     private final List<String> aborts = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final Map<String, String> reordered = new TreeMap<>();
-    private final PlannedFlags flags;
+    private final PlannedFlags flags = new PlannedFlags();
     private final String position;
-    private final TakenValues taken;
+    private final PlannedSteps steps;
+
+    /** The files as the emergency steps let them be written. */
+    private final Map<String, Map<String, String>> guarded = new HashMap<>();
 
     /** Reads the position first, so a write with it fails if what was read after it has changed. */
     public Planner(PlanBody files, ClusterReader cluster) {
         this.files = files;
         this.cluster = cluster;
-        this.flags = new PlannedFlags(files.force());
         this.position = cluster.position();
-        this.taken = new TakenValues(cluster, Token.parse(position).revision());
+        this.steps = new PlannedSteps(files, cluster);
     }
 
     public PlanView plan() {
@@ -82,7 +85,7 @@ public final class Planner {
         compareAll();
         pending.forEach(this::consider);
         open.forEach(this::consider);
-        warnings.addAll(taken.warnings());
+        warnings.addAll(steps.warnings);
         warnings.addAll(flags.warnings(values));
 
         SavedPlan plan = new SavedPlan(
@@ -95,7 +98,7 @@ public final class Planner {
         Safeguards safeguards = new Safeguards(plan, rollouts);
         warnings.addAll(safeguards.abortsWithoutDigests());
         SealedTexts sealed = new SealedTexts(cluster);
-        List<String> refusals = new ArrayList<>(taken.refusals());
+        List<String> refusals = new ArrayList<>(steps.refusals);
         files.values()
                 .forEach((namespace, all) -> sealed.plaintext(namespace, all).ifPresent(refusals::add));
         refusals.addAll(sealed.moved(values));
@@ -107,9 +110,9 @@ public final class Planner {
                 warnings,
                 refusals,
                 reordered,
-                Stream.concat(flags.leftOff().stream(), taken.leftOff().stream())
-                        .toList(),
-                taken.leftRolledBack());
+                steps.leftOff,
+                steps.leftRolledBack,
+                steps.ended);
     }
 
     /** In a namespace that has a file, all keys count. */
@@ -138,14 +141,14 @@ public final class Planner {
         }
         Map<String, @Nullable String> newRules = null;
         Optional<List<String>> order = Optional.empty();
+        List<String> ends = List.of();
         if (files.values().containsKey(namespace)
-                || (files.prune() && !present.values().isEmpty())) {
+                || (files.prune() && (!present.values().isEmpty() || steps.hasAny(namespace)))) {
+            ends = guard(namespace, present.values());
             Map<String, @Nullable String> changes = changes(present.values(), wanted(namespace));
-            flags.leaveOff(namespace, present.values(), restored.getOrDefault(namespace, Map.of()), changes);
-            Set<String> left = takenKeys(namespace, present.values(), changes.keySet());
-            changes.keySet().removeAll(left);
+            flags.consider(namespace, present.values(), restored.getOrDefault(namespace, Map.of()), changes);
             values.put(namespace, changes);
-            order = newOrder(namespace, present.values(), left);
+            order = newOrder(namespace, present.values());
         } else if (!present.values().isEmpty()) {
             leftAlone.add(namespace);
         }
@@ -162,26 +165,32 @@ public final class Planner {
             patches.put(
                     namespace,
                     new NamespacePatch(
-                            Optional.ofNullable(values.get(namespace)), Optional.ofNullable(newRules), order));
+                            Optional.ofNullable(values.get(namespace)),
+                            Optional.ofNullable(newRules),
+                            order,
+                            Optional.of(ends).filter(any -> !any.isEmpty())));
         }
     }
 
-    /** The keys that an emergency step has taken from the file. What an expiry or a rollout brings anyway is left to that. */
-    private Set<String> takenKeys(String namespace, Map<String, String> present, Set<String> changed) {
-        if (files.force()) {
-            return Set.of();
-        }
-        List<String> written = new ArrayList<>(changed);
+    /** Returns the steps that the file ends. What an expiry or a rollout brings anyway is left to that. */
+    private List<String> guard(String namespace, Map<String, String> present) {
+        Map<String, String> file = wanted(namespace);
         PendingKeys pending = pendingKeys.get(namespace);
-        if (pending != null) {
-            written.removeIf(key -> pending.matchesFileAfter(key, in(restored, namespace))
-                    || pending.matchesFileAfter(key, in(promoted, namespace)));
-        }
-        return taken.keysToLeave(namespace, present, wanted(namespace), written);
+        Predicate<String> comesAnyway = key -> pending != null
+                && (pending.matchesFileAfter(key, in(restored, namespace))
+                        || pending.matchesFileAfter(key, in(promoted, namespace)));
+        GuardedFile result = steps.guard(
+                namespace,
+                present,
+                file,
+                key -> !Objects.equals(present.get(key), file.get(key)) && !comesAnyway.test(key));
+        guarded.put(namespace, result.values());
+        pendingKeys.computeIfPresent(namespace, (same, old) -> newPendingKeys(namespace, present));
+        return result.ends();
     }
 
-    private Optional<List<String>> newOrder(String namespace, Map<String, String> present, Set<String> left) {
-        List<String> keys = OrderChange.leaving(left, present, keysToStore(namespace, present));
+    private Optional<List<String>> newOrder(String namespace, Map<String, String> present) {
+        List<String> keys = keysToStore(namespace, present);
         OrderChange change = OrderChange.of(present, keys);
         if (change.kind() == OrderChange.Kind.NONE) {
             return Optional.empty();
@@ -300,7 +309,7 @@ public final class Planner {
     }
 
     private Map<String, String> wanted(String namespace) {
-        return files.values().getOrDefault(namespace, Map.of());
+        return guarded.getOrDefault(namespace, files.values().getOrDefault(namespace, Map.of()));
     }
 
     private Map<String, @Nullable String> newValues(String namespace) {

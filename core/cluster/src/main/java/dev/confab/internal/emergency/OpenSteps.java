@@ -1,0 +1,42 @@
+package dev.confab.internal.emergency;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The emergency steps of one namespace that no file has ended and nobody has overruled. The API sends them as they are. Immutable.
+ *
+ * @param steps newest first
+ * @param doubt why there may be more
+ */
+public record OpenSteps(List<Step> steps, Optional<String> doubt) {
+
+    public static final OpenSteps NONE = new OpenSteps(List.of(), Optional.empty());
+
+    /**
+     * A rollback, an undo or a {@code flag off}.
+     *
+     * @param author empty if its commit has left the history
+     */
+    public record Step(boolean flagOff, long revision, Optional<String> author, List<Taken> taken) {
+
+        String name() {
+            return (flagOff ? "the flag off" : "the rollback")
+                    + author.map(name -> " by " + name).orElse("") + " in revision " + revision;
+        }
+    }
+
+    /**
+     * One value that a step took away: a key in all its spellings, or a list.
+     *
+     * @param key one of its keys that the step changed
+     * @param values as they were stored; none if the step added it
+     * @param offText if a {@code flag off} is still in effect, the flag's text
+     */
+    public record Taken(String key, Map<String, String> values, Optional<String> offText) {}
+
+    public boolean isEmpty() {
+        return steps.isEmpty() && doubt.isEmpty();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.confab.internal.api;
+
+import dev.confab.access.Grant;
+import dev.confab.internal.api.message.PlanMessages.StepsBody;
+import dev.confab.internal.api.message.PlanMessages.StepsView;
+import dev.confab.internal.emergency.OpenSteps;
+import dev.confab.internal.emergency.StepSearch;
+import dev.confab.internal.history.History;
+import dev.confab.internal.state.State;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads the emergency steps that still hold against files. */
+final class StepOperations {
+
+    private StepOperations() {}
+
+    static Record list(Call call) {
+        if (call.masks().isPresent()) {
+            throw new IllegalArgumentException(
+                    "steps cannot be masked, since files are compared with them; leave out masked");
+        }
+        StepsBody asked = call.body(StepsBody.class);
+        asked.namespaces().forEach(call::requireReadable);
+        return find(call, asked);
+    }
+
+    static StepsView find(Call call, StepsBody asked) {
+        State state = call.state();
+        History history = call.node().history();
+        Stream<String> below = asked.in().stream()
+                .flatMap(path ->
+                        Reads.names(call, Optional.of(path).filter(in -> !in.equals(Grant.EVERYTHING)), false)
+                                .stream());
+        List<String> searched = Stream.concat(asked.namespaces().stream(), below)
+                .distinct()
+                .filter(namespace -> StepSearch.mayFind(state, namespace))
+                .toList();
+        if (!searched.isEmpty() && history.isOn() && !NodeOperations.awaitHistory(call)) {
+            throw new Problem(Problem.Type.NO_QUORUM, "this node is still fetching its history; try again");
+        }
+        Map<String, OpenSteps> found = new TreeMap<>();
+        for (String namespace : searched) {
+            OpenSteps open = StepSearch.find(history, state, namespace);
+            open.steps().forEach(step -> step.taken().forEach(taken -> reserve(call, taken.values())));
+            if (!open.isEmpty()) {
+                found.put(namespace, open);
+            }
+        }
+        return new StepsView(found);
+    }
+
+    private static void reserve(Call call, Map<String, String> values) {
+        call.reserveEntries(values.size() + 1L);
+        values.forEach((key, value) -> call.reserve((long) key.length() + value.length()));
+    }
+}

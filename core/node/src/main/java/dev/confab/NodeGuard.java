@@ -1,0 +1,37 @@
+package dev.confab;
+
+import dev.confab.internal.checks.Encryption;
+import dev.confab.internal.emergency.OpenSteps;
+import dev.confab.internal.emergency.StepGuard;
+import dev.confab.internal.emergency.StepSearch;
+import dev.confab.internal.findings.Code;
+import dev.confab.internal.findings.Force;
+import dev.confab.internal.history.History;
+import dev.confab.internal.state.GuardedFile;
+import dev.confab.internal.state.KeyOrder;
+import dev.confab.internal.state.State;
+import dev.confab.model.ImportMode;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs the {@link StepGuard} on a file with this node's history, for imports and file sources. Used by one thread at a time. */
+record NodeGuard(History history, Encryption encryption, Force force) {
+
+    /** How long a node that has just joined waits for the earlier commits. */
+    private static final Duration HISTORY_MAX = Duration.ofSeconds(3);
+
+    /** Blocks if {@link StepSearch#mayFind} is true. */
+    GuardedFile guard(State state, String namespace, ImportMode mode, Map<String, String> values) {
+        if (!StepSearch.mayFind(state, namespace)) {
+            return GuardedFile.asItIs(values);
+        }
+        boolean isFilled = !history.isOn() || history.awaitEarlier(HISTORY_MAX);
+        OpenSteps found = StepSearch.find(history, state, namespace);
+        return StepGuard.guard(
+                new StepGuard.Write(
+                        namespace, KeyOrder.values(state, namespace), values, mode == ImportMode.REPLACE, encryption),
+                isFilled ? found : new OpenSteps(found.steps(), Optional.of("this node is still fetching its history")),
+                force.covers(Code.EMERGENCY_STEP));
+    }
+}

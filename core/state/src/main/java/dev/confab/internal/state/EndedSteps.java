@@ -1,0 +1,86 @@
+package dev.confab.internal.state;
+
+import dev.confab.internal.state.codec.Sha256;
+import dev.confab.internal.text.Escapes;
+import dev.confab.model.ImportMode;
+import dev.confab.model.Limit;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The marks of the emergency steps that a file has ended. A mark is the step's revision, and for a part of it a digest of that part's key.
+ *
+ * <p>They are stored as the order of a namespace below the file's, which has no keys. Voters of 1.0.0 let a writer assign that, make a commit
+ * for it alone, and neither abort a rollout nor end an expiry for it. Pure.
+ */
+public final class EndedSteps {
+
+    private static final String SUFFIX = "/.ended-steps";
+    private static final Pattern MARK = Pattern.compile("\\d{1,18}(-[0-9a-f]{16})?");
+    private static final int DIGEST_BYTES = 8;
+
+    private EndedSteps() {}
+
+    public static String markOf(long revision) {
+        return Long.toString(revision);
+    }
+
+    public static String markOf(long revision, String key) {
+        byte[] digest = Sha256.digest().digest(key.getBytes(StandardCharsets.UTF_8));
+        return revision + "-" + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
+    }
+
+    public static boolean has(State state, String namespace, String mark) {
+        return state.namespace(storeOf(namespace)).value(mark) != null;
+    }
+
+    /** The namespace whose marks are stored in that one; null if it has none. */
+    public static @Nullable String ownerOf(String stored) {
+        return SystemNamespaces.isOrder(stored) && stored.endsWith(SUFFIX)
+                ? SystemNamespaces.subject(stored.substring(0, stored.length() - SUFFIX.length()))
+                : null;
+    }
+
+    /**
+     * Adds those marks, and removes the ones whose commits have left the history and set no present value. Empty if the name of the
+     * namespace leaves no room for the suffix; its files must still be written.
+     *
+     * @throws IllegalArgumentException if one is no mark
+     */
+    public static Optional<Assignment> adding(State state, String namespace, Collection<String> marks) {
+        SortedMap<String, @Nullable String> changes = new TreeMap<>();
+        long floor = CompactionRevisions.of(state, namespace);
+        Set<Long> present = new HashSet<>();
+        state.namespace(namespace).forEach((key, value) -> present.add(value.revision()));
+        state.namespace(storeOf(namespace)).keys().stream()
+                .filter(old ->
+                        MARK.matcher(old).matches() && revisionOf(old) < floor && !present.contains(revisionOf(old)))
+                .forEach(old -> changes.put(old, null));
+        for (String mark : marks) {
+            if (!MARK.matcher(mark).matches()) {
+                throw new IllegalArgumentException(
+                        "an ended step must be named as a plan names it, was " + Escapes.json(mark) + "; plan again");
+            }
+            changes.put(mark, "");
+        }
+        long nameBytes = NameRules.utf8Bytes(namespace + SUFFIX);
+        return Optional.of(new Assignment(storeOf(namespace), ImportMode.MERGE, changes))
+                .filter(any -> nameBytes <= state.settings().limits().max(Limit.NAMESPACE_NAME_BYTES));
+    }
+
+    private static long revisionOf(String mark) {
+        return Long.parseLong(mark.split("-", 2)[0]);
+    }
+
+    private static String storeOf(String namespace) {
+        return SystemNamespaces.order(namespace + SUFFIX);
+    }
+}
