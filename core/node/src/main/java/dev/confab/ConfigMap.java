@@ -317,9 +317,12 @@ public final class ConfigMap extends ConfigView {
                     encoding,
                     ", or name its encoding with importFile(file, charset, mode)");
             Map<String, String> values = format.parse(source, text, new LinkedHashSet<>(List.of(profiles)), limits);
+            if (mode == ImportMode.REPLACE) {
+                FileText.requireKeys(source, values, profiles);
+            }
             ParsedFile parsed = ParsedFile.read(source, text, format, limits);
             new ImportChecks(context, name, mode).require(source, parsed, List.of(profiles));
-            return mode == ImportMode.REPLACE ? FileText.requireKeys(source, values, profiles) : values;
+            return values;
         });
     }
 
