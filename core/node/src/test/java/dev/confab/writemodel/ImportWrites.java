@@ -2,6 +2,8 @@ package dev.confab.writemodel;
 
 import static dev.confab.writemodel.Ending.CONFLICT;
 
+import dev.confab.Author;
+import dev.confab.ConfigMap;
 import dev.confab.model.ImportMode;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,8 +17,7 @@ final class ImportWrites {
     static Write values(Draw draw, ImportMode mode) {
         String key = draw.key();
         Map<String, String> values = withListOrNot(draw, key, draw.textFor(key));
-        return new Write(
-                by -> by.map(draw.namespace).importValues(values, mode), context -> assign(context, values, mode));
+        return new Write(by -> map(by, draw).importValues(values, mode), context -> assign(context, values, mode));
     }
 
     /** It is never invalid: whether a conflict or the refusal comes first would depend on the busy key. */
@@ -25,7 +26,7 @@ final class ImportWrites {
         Map<String, String> values = withListOrNot(draw, Draw.BUSY_KEY, draw.text());
         long revision = draw.revision();
         return new Write(
-                by -> by.map(draw.namespace).importIfRevision(values, mode, revision),
+                by -> map(by, draw).importIfRevision(values, mode, revision),
                 context -> context.now().changedAt > revision ? CONFLICT : assign(context, values, mode));
     }
 
@@ -34,8 +35,13 @@ final class ImportWrites {
         Map<String, String> values = new LinkedHashMap<>();
         draw.shuffled(draw.before().order).forEach(key -> values.put(key, draw.textFor(key)));
         return new Write(
-                by -> by.map(draw.namespace).importValues(values, mode),
+                by -> map(by, draw).importValues(values, mode),
                 context -> context.now().importInOrder(values));
+    }
+
+    /** What a rollback keeps from an import has a model of its own. */
+    private static ConfigMap map(Author by, Draw draw) {
+        return by.map(draw.namespace).force("emergency-step");
     }
 
     private static Map<String, String> withListOrNot(Draw draw, String key, String text) {

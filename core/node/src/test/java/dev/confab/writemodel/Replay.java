@@ -85,7 +85,9 @@ final class Replay {
         assertThat(call.result().revision().orElse(revision))
                 .as("revision told to %s", call)
                 .isEqualTo(revision);
-        model.commit(commit, apply(call, COMMITTED, Optional.of(commit)));
+        boolean onlyEndsSteps = !commit.changes().isEmpty()
+                && commit.changes().stream().allMatch(change -> change.what().equals("ended-step"));
+        model.commit(commit, apply(call, onlyEndsSteps ? Ending.UNCHANGED : COMMITTED, Optional.of(commit)));
         for (Space space : Space.values()) {
             assertThat(upToDate.map(space.namespace()).at(revision).toMap())
                     .as("%s after %s", space, call)

@@ -266,7 +266,7 @@ final class SealedWriteTest {
             assertThat(violations(withoutKey.write(refused)))
                     .singleElement()
                     .asString()
-                    .contains("max", "must be decrypted", FIRST.id(), "unseal(...)", "force()");
+                    .contains("max", "must be decrypted", FIRST.id(), "unseal(...)", "force(\"stored-value\")");
         }
         for (Command taken : List.of(
                 both,

@@ -53,7 +53,8 @@ final class ConsoleRoutesTest extends SharedCluster {
                     .replace("'a':'7'", "'a.password':'hunter23'")
                     .split(" ", 3);
             parts[1] += (parts[1].contains("?") ? "&" : "?") + "masked=true";
-            String status = example.startsWith("GET excerpts") ? "400 bad-request" : "200";
+            boolean isUnmaskable = example.startsWith("GET excerpts") || example.startsWith("POST emergency-steps");
+            String status = isUnmaskable ? "400 bad-request" : "200";
             assertThat(admin.send(String.join(" ", parts)).is(status).text())
                     .as(example)
                     .doesNotContain("hunter2");

@@ -195,6 +195,9 @@ final class ClientMethodsTest {
     }
 
     private static Object argument(Method method, Class<?> type) {
+        if (method.getName().equals("force")) {
+            return type.isArray() ? new String[0] : "plaintext";
+        }
         return switch (type.getSimpleName()) {
             case "String" ->
                 method.getName().equals("awaitAtLeast") ? client.token().toString() : "prod";
