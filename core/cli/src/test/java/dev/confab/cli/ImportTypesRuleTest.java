@@ -76,6 +76,7 @@ final class ImportTypesRuleTest {
                 file.toString(),
                 "--replace",
                 "--yes",
+                "--force=yaml-boolean",
                 "--keep-types=" + keepsTypes);
         assertThat(imported.exitCode()).as(imported.err()).isZero();
         Ended agent = shop.run("agent", namespace, "--to", target.toString(), "--once");

@@ -58,7 +58,7 @@ final class NamespaceCommandsTest {
         assertThat(map.toMap()).containsOnlyKeys("old", "checkout.timeout", "checkout.token");
 
         // when
-        shop.run("import", "import/yaml", file, "--replace", "--yes");
+        shop.run("import", "import/yaml", file, "--replace", "--yes", "--profile", "default");
 
         // then
         shop.node().sync().join();

@@ -208,8 +208,9 @@ final class PreviewRuleTest {
     }
 
     private Optional<Shown> importValues(Map<String, String> values, ImportMode mode) {
-        DryRun dryRun = map.dryRunImport(values, mode);
-        Difference done = map.importValues(values, mode).join().difference().orElseThrow();
+        ConfigMap forced = map.force("emergency-step");
+        DryRun dryRun = forced.dryRunImport(values, mode);
+        Difference done = forced.importValues(values, mode).join().difference().orElseThrow();
         Optional<Shown> shown = shown(dryRun);
         assertThat(done.moves()).as(this::story).isEqualTo(shown.orElseThrow().moves());
         assertThat(done.expiries())
@@ -225,7 +226,7 @@ final class PreviewRuleTest {
     }
 
     private Optional<Shown> importFile(Map<String, String> values, String option) {
-        String line = "import " + namespace + " " + saved(values) + option;
+        String line = "import " + namespace + " " + saved(values) + " --force=emergency-step" + option;
         Shown preview = JsonObject.parse(run(line + " --dry-run --json")).as(Shown.class);
         run(line + " --yes");
         return Optional.of(preview);
