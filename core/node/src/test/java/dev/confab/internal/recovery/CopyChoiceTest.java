@@ -3,7 +3,6 @@ package dev.confab.internal.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.confab.internal.local.EpochCounter;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.gossip.wire.Head;
 import dev.confab.gossip.wire.PeerId;
@@ -13,6 +12,7 @@ import dev.confab.internal.backup.BackupLocation;
 import dev.confab.internal.gossip.membership.NodeMetadata;
 import dev.confab.internal.history.Backup;
 import dev.confab.internal.history.BackupFile;
+import dev.confab.internal.local.EpochCounter;
 import dev.confab.internal.local.NodeOptions;
 import dev.confab.internal.local.TransportSecurity;
 import dev.confab.internal.node.CopySurvey;
