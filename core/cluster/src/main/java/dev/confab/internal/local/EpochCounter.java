@@ -52,7 +52,7 @@ public record EpochCounter(long value, long clockValue) {
         return counter > clockAt(from) && counter <= clockAt(to) + 1;
     }
 
-    /** Blocks until the clock gives a higher counter, for two seconds at most. */
+    /** Blocks until the clock gives a higher counter, so that a restore right after this one gets another. Two seconds at most. */
     public void awaitPassed() {
         long leftMillis = TimeUnit.SECONDS.toMillis(ORIGIN_SECONDS + value + 1) - System.currentTimeMillis();
         if (!isAheadOfClock() && leftMillis > 0) {

@@ -20,7 +20,7 @@ public final class Continuations {
     /** How many are remembered. A copy from before the oldest one is not replaced. */
     static final int KEPT_MAX = 1_000;
 
-    /** The key of an epoch is shorter. This is asked at each commit that a listener gets, so no entry is parsed. */
+    /** A founding stores the id of the earlier cluster as a key, and all other keys are shorter. Lengths are compared because listeners ask at each commit. */
     private static final int CLUSTER_ID_LENGTH = 36;
 
     private Continuations() {}
