@@ -6,7 +6,7 @@
 
   <groupId>dev.confab</groupId>
   <artifactId>confab-parent</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <packaging>pom</packaging>
 
   <name>Confab</name>

@@ -7,7 +7,7 @@
   <!-- Without the parent of the other modules: an application has the versions that Spring Boot gives it. -->
   <groupId>dev.confab</groupId>
   <artifactId>confab-rivals</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <packaging>pom</packaging>
   <name>Confab Rivals</name>
   <description>Class paths without code, each in its target/lib. This one is that of the baseline, and each module adds a product.</description>

@@ -58,7 +58,7 @@ spec:
       initContainers:
         - name: agent
           restartPolicy: Always    # a sidecar: nginx starts when the startup probe passes
-          image: registry.example.com/confab-nginx:1.1.0
+          image: registry.example.com/confab-nginx:1.2.0
           command: [confab, agent, --config, /etc/confab/agent/agent.yaml]
           env:
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
@@ -87,7 +87,7 @@ spec:
             - {name: confab-tls, mountPath: /etc/confab/tls, readOnly: true}
       containers:
         - name: nginx
-          image: registry.example.com/confab-nginx:1.1.0
+          image: registry.example.com/confab-nginx:1.2.0
           command: [nginx, -e, stderr, -c, /run/edge/nginx.conf, -g, "daemon off; pid /run/edge/nginx.pid;"]
           ports:
             - {name: http, containerPort: 8080}

@@ -7,7 +7,7 @@
   <!-- Without the parent of the other modules: an application has the versions that Spring Boot gives it. -->
   <groupId>dev.confab</groupId>
   <artifactId>confab-example-spring</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0</version>
   <name>Confab Example Spring</name>
   <description>A small web application on Spring Boot, started from its jar by a test.</description>
 

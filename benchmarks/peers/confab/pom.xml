@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.confab</groupId>
     <artifactId>confab-peers</artifactId>
-    <version>1.1.0</version>
+    <version>1.2.0</version>
   </parent>
 
   <artifactId>peer-confab</artifactId>

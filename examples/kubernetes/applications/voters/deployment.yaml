@@ -28,7 +28,7 @@ spec:
           matchLabelKeys: [pod-template-hash]   # spreads each release by itself, since the old pods are about to go
       containers:
         - name: voters
-          image: registry.example.com/confab:1.1.0   # see docs/guide/command-line.md#as-an-image
+          image: registry.example.com/confab:1.2.0   # see docs/guide/command-line.md#as-an-image
           args: [node]
           securityContext:         # with the pod's, what Pod Security "restricted" demands
             allowPrivilegeEscalation: false
