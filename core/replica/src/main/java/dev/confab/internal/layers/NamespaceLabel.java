@@ -28,7 +28,7 @@ public final class NamespaceLabel {
         }
     }
 
-    /** The label has this instead of the name, since a node of 1.0.0 lists the labels of all nodes to any tenant. */
+    /** The label has this instead of the name, which may be too long for a label. */
     public static String digest(String namespace) {
         return DIGEST_PREFIX
                 + HexFormat.of().formatHex(Sha256.digest().digest(namespace.getBytes(UTF_8)), 0, DIGEST_BYTES);

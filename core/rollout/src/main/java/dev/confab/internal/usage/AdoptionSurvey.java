@@ -51,11 +51,7 @@ public final class AdoptionSurvey {
         survey.answer(SUBJECT, question -> {
             long counter = question.readVarLong();
             long revision = question.readVarLong();
-            // 1.0.0 sends no id.
-            long id = question.remaining() > 0
-                    ? question.readLong()
-                    : context.replica().state().head().epoch().id();
-            Epoch epoch = new Epoch(counter, id);
+            Epoch epoch = new Epoch(counter, question.readLong());
             return CompletableFuture.supplyAsync(
                             () -> shows(epoch, revision) && reads.beans().isStarted() && hasTold.test(revision),
                             context.threads().loop())

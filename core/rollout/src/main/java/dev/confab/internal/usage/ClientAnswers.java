@@ -84,10 +84,9 @@ final class ClientAnswers {
         int max = answer.length;
         List<String> refused = reader.readList(max, () -> reader.readString(max));
         List<Poll> polls = reader.readList(max, () -> readPoll(reader, max));
-        return new Answer(reader.remaining() == 0 ? reports : withTokenIds(reports, reader), refused, polls);
+        return new Answer(withTokenIds(reports, reader), refused, polls);
     }
 
-    /** A node of 1.0.0 neither sends nor reads them. */
     private static List<Held> withTokenIds(List<Held> reports, WireReader reader) {
         Iterator<String> ids = reader.readList(reports.size(), () -> reader.readString(reader.remaining()))
                 .iterator();

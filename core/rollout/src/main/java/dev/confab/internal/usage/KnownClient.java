@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * A client, by the latest report that any node has of it. Immutable.
  *
  * @param name differs from those of the other clients in its survey
- * @param tokenId of its client token; empty for another kind, and from a serving node of 1.0.0
+ * @param tokenId of its client token; empty for another kind
  * @param age of the report
  * @param keys empty unless the survey asked for them
  */

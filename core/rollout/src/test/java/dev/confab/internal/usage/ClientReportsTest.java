@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.gossip.membership.NodeMetadata;
-import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.replica.Hider;
 import dev.confab.internal.usage.HidingSurvey.Finding;
@@ -52,20 +51,10 @@ final class ClientReportsTest {
     }
 
     @Test
-    void shouldNameEachClientsTokenUnlessItsNodeIsOfTheLastRelease() {
+    void shouldNameEachClientsToken() {
         first.put("ann", "ann", "abc", report("web", 7, 3));
-        byte[] answer = ClientAnswers.encode(
-                new ClientAnswers.Answer(first.all(), List.of(), List.of()), Set.of(), Question.Detail.SUMMARY);
-        int idsLength = WireWriter.create()
-                .writeList(List.of("abc"), WireWriter::writeString)
-                .toBytes()
-                .length;
 
         assertThat(clients()).map(KnownClient::tokenId).containsExactly("abc");
-        assertThat(ClientAnswers.decode(Arrays.copyOf(answer, answer.length - idsLength))
-                        .reports())
-                .map(ClientReports.Held::tokenId)
-                .containsExactly("");
     }
 
     @Test
