@@ -7,6 +7,7 @@ import dev.confab.internal.settings.SettingValue;
 import dev.confab.watch.Subscription;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -106,8 +107,30 @@ public final class Setting<T> implements Supplier<T>, AutoCloseable {
     }
 
     /**
+     * Calls the consumer with the present value, on this thread and before it returns, and then as {@link #onChange(SettingListener)}
+     * does with each new one. No change is missed in between, and calls never overlap.
+     *
+     * <p>If the first call throws, the stored value counts as a {@link Rejection}, and the consumer gets the fallback instead: the one given
+     * in code, a record's defaults, or what {@link #map} makes of these. {@link #get} still returns the stored value. If the consumer throws
+     * for the fallback too, this method throws that exception and leaves no subscription. If the function of {@code map} fails for the
+     * fallback, it throws that function's exception.
+     *
+     * @throws dev.confab.replica.BoundExceededException if the node's settings have too many listeners
+     * @throws dev.confab.model.ClosedException if the node was closed
+     */
+    public Subscription follow(Consumer<? super T> consumer) {
+        Objects.requireNonNull(consumer, "consumer");
+        if (updater == null) {
+            consumer.accept(get());
+            return () -> {};
+        }
+        return updater.follow(consumer);
+    }
+
+    /**
      * Calls the listener with old and new value when this setting gets another, on one of the node's threads for listeners, until
-     * the subscription or the node is closed, also where nobody refers to the setting any more.
+     * the subscription or the node is closed, also if nobody refers to the setting any more. A listener that throws has rejected the
+     * change; see {@link SettingListener}.
      *
      * @throws dev.confab.replica.BoundExceededException where the node's settings have too many listeners
      * @throws dev.confab.model.ClosedException where the node was closed

@@ -2,7 +2,11 @@ package dev.confab.settings;
 
 /**
  * The application's code that hears of a setting's new value. One call at a time per subscription, with no lock held, never on a
- * protocol thread. What it throws is logged; it stays subscribed.
+ * protocol thread.
+ *
+ * <p>If it throws, the exception is logged and it stays subscribed. The keys of that change count as a {@link Rejection} until a later
+ * call returns or the subscription is closed. If one of these keys is written again and the value stays the same, the call is repeated with
+ * the same old value.
  */
 @FunctionalInterface
 public interface SettingListener<T> {

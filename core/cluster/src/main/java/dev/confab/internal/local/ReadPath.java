@@ -60,6 +60,7 @@ public final class ReadPath implements Steppable {
                 settings.barrier()::whenShown,
                 System::nanoTime,
                 WatchHub.SUBSCRIPTIONS_MAX);
+        watches.recordIn(settings.listenerRejections());
         views.observe(watches);
         this.beanProgress = new BeanProgress(beans, () -> stable.position().head(), watches::hasTold);
         this.firstShown =

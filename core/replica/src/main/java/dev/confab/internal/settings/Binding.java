@@ -160,6 +160,11 @@ final class Binding<T> extends SettingUpdater<T> {
         return null;
     }
 
+    @Override
+    T valueWithoutKeys() {
+        return fallback();
+    }
+
     CoalescingTask coalescingTask() {
         return coalescingTask;
     }
@@ -341,7 +346,7 @@ final class Binding<T> extends SettingUpdater<T> {
                 .map(reading -> isUnchangedByRollout(resolution) && !isReordered
                         ? new Reading<>(last().value(), reading.origin())
                         : reading);
-        SettingValue<T> next = made.map(reading -> SettingValue.of(reading, resolution.forNode()))
+        SettingValue<T> next = made.map(reading -> SettingValue.of(reading, own.sources(), resolution.forNode()))
                 .orElseGet(() -> lastGood(resolution.forNode()));
         if (made.isPresent()) {
             if (isReordered) {
@@ -405,6 +410,7 @@ final class Binding<T> extends SettingUpdater<T> {
                 || next.hasCandidates()
                 || isReordered(next.value())
                 || !next.origin().equals(present.origin())
+                || !next.sources().equals(present.sources())
                 || !SafeEquality.areEqual(next.value(), present.value())) {
             show(next);
         }

@@ -73,7 +73,7 @@ final class Derivation<T, R> extends SettingUpdater<R> {
     }
 
     private static <R> SettingValue<R> derived(R value, SettingValue<?> from) {
-        return SettingValue.of(new Reading<>(value, from.origin()), from.forNode());
+        return SettingValue.of(new Reading<>(value, from.origin()), from.sources(), from.forNode());
     }
 
     private static <T, R> R ofDefault(
@@ -110,6 +110,11 @@ final class Derivation<T, R> extends SettingUpdater<R> {
     @Override
     SettingUpdater<T> source() {
         return source;
+    }
+
+    @Override
+    R valueWithoutKeys() {
+        return apply(function, source.valueWithoutKeys());
     }
 
     /** Follows the other from now on. What that has is read afterwards, so that no change is missed. */

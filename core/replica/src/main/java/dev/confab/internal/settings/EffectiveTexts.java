@@ -153,6 +153,15 @@ final class EffectiveTexts {
         return read.size() <= 1 ? Map.copyOf(read) : Collections.unmodifiableMap(new LinkedHashMap<>(read));
     }
 
+    /** The same with their versions, in no order. */
+    Map<String, VersionedValue> sources() {
+        Map<String, VersionedValue> sources = new HashMap<>();
+        for (String key : read.keySet()) {
+            sources.put(key, Objects.requireNonNull(present.values().lookup(key)));
+        }
+        return Map.copyOf(sources);
+    }
+
     /** What was asked for so far. */
     Asked asked() {
         return new Asked(keys, prefixes, secrets.fragments(), aliases);

@@ -116,6 +116,12 @@ final class Rejections {
         tell(rejection, advice);
     }
 
+    /** Counts and announces a key at which a listener threw. The exception is in the log already. */
+    void rejectedByListener(Rejection rejection) {
+        count.incrementAndGet();
+        listenerRegistry.tell(rejection);
+    }
+
     /** Says that something is not taken yet. */
     void late(Rejection late) {
         tell(
@@ -137,7 +143,7 @@ final class Rejections {
     }
 
     /** Many values of one commit can be bad at a time, and the whole commit is decoded for its author. */
-    private Optional<String> author(long revision) {
+    Optional<String> author(long revision) {
         Written known = lastWritten;
         if (known.revision() != revision) {
             known = new Written(revision, commits.apply(revision).map(Commit::author));

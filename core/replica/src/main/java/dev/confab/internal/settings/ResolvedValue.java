@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param asked what decides on what comes of the next
  * @param isWhole whether it has all that is agreed on
  * @param texts what the last attempt read, by key
+ * @param sources the same with their versions
  * @param secret key and namespace of one of these that is sealed; null if none is
  * @param unreadable makes the exception for a secret that it needs and cannot read; null if there is none
  */
@@ -31,6 +32,7 @@ record ResolvedValue<T>(
         Asked asked,
         boolean isWhole,
         Map<String, String> texts,
+        Map<String, VersionedValue> sources,
         @Nullable String secret,
         @Nullable Supplier<RuntimeException> unreadable) {
 
@@ -54,6 +56,7 @@ record ResolvedValue<T>(
                 texts.asked(),
                 true,
                 texts.read(),
+                texts.sources(),
                 texts.secrets().firstSecret(),
                 texts.secrets().failure());
     }
@@ -119,6 +122,7 @@ record ResolvedValue<T>(
                 asked,
                 isWhole,
                 texts,
+                sources,
                 secret,
                 () -> values.failure(key).orElseThrow());
     }
@@ -127,7 +131,14 @@ record ResolvedValue<T>(
         List<Refused> all = new ArrayList<>(refused);
         next.refused.stream().filter(one -> !all.contains(one)).forEach(all::add);
         return new ResolvedValue<>(
-                next.attempt, all, asked.and(next.asked), isNextWhole, next.texts, next.secret, next.unreadable);
+                next.attempt,
+                all,
+                asked.and(next.asked),
+                isNextWhole,
+                next.texts,
+                next.sources,
+                next.secret,
+                next.unreadable);
     }
 
     private static List<Refused> refused(Resolution<?> attempt, LayeredValues values) {

@@ -11,6 +11,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seals;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.watch.ListenerRejections;
 import dev.confab.model.Outcome;
 import dev.confab.settings.Flag;
 import dev.confab.settings.Rejection;
@@ -60,6 +61,7 @@ public final class SettingHub implements LayeredViews.Observer {
     private final SettingListeners listeners;
     private final Rejections rejections;
     private final BeanRejections beans;
+    private final ListenerRejections listenerRejections;
     private final SettingBarrier barrier;
     private final LateSettings late;
     private final CallTotals listenerCalls = new CallTotals();
@@ -90,6 +92,7 @@ public final class SettingHub implements LayeredViews.Observer {
         this.listeners = new SettingListeners(node, listeners, SETTINGS_MAX);
         this.rejections = new Rejections(node, commits, listeners);
         this.beans = new BeanRejections(rejections, this::faults);
+        this.listenerRejections = new ListenerRejections(rejections::author, rejections::rejectedByListener);
         this.barrier = new SettingBarrier(views::state);
         this.late = new LateSettings(barrier, rejections);
         views.observe(this);
@@ -143,16 +146,21 @@ public final class SettingHub implements LayeredViews.Observer {
         return made.setting();
     }
 
-    /** What is not taken at present: of each setting or bean that goes on with an older value, why. */
+    /** What is not taken at present: of each setting or bean that goes on with an older value, and each listener that threw, why. */
     public List<Rejection> rejected() {
-        return Stream.concat(rejected(updater -> true), beans.present(null)).toList();
+        return Stream.of(rejected(updater -> true), beans.present(null), listenerRejections.listed())
+                .flatMap(some -> some)
+                .toList();
     }
 
-    /** What settings and beans of those layers do not take of that key at present. */
+    /** What settings, beans and listeners of those layers do not take of that key at present. */
     public List<Rejection> rejected(LayeredView view, String key) {
-        return Stream.concat(
+        List<String> namespaces = view.layers().namespaces();
+        return Stream.of(
                         rejected(updater -> updater.binding().view() == view),
-                        beans.present(view.layers().namespaces()))
+                        beans.present(namespaces),
+                        listenerRejections.of(namespaces, key))
+                .flatMap(some -> some)
                 .filter(rejection -> rejection.key().equals(key))
                 .toList();
     }
@@ -167,6 +175,11 @@ public final class SettingHub implements LayeredViews.Observer {
     /** Where a framework reports what its beans do not take. */
     public BeanRejections beans() {
         return beans;
+    }
+
+    /** Where listeners that throw are recorded, also those of keys. */
+    public ListenerRejections listenerRejections() {
+        return listenerRejections;
     }
 
     /** How many values were rejected since the start. */

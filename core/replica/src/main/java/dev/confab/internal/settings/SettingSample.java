@@ -3,6 +3,7 @@ package dev.confab.internal.settings;
 import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.settings.Reading;
+import java.util.Map;
 
 /**
  * What a binding had at one moment. That is enough to work out its value at a later revision without waiting for it. Immutable.
@@ -33,7 +34,7 @@ record SettingSample<T>(
                 each -> ResolvedValue.of(binding.recipe(), each, !isGood), values, CandidateFaults.IGNORED);
         resolution.complete();
         SettingValue<T> own = binding.reading(resolution.variant(0))
-                .map(reading -> SettingValue.of(reading, resolution.forNode()))
+                .map(reading -> SettingValue.of(reading, Map.of(), resolution.forNode()))
                 .orElseGet(() -> resolution.forNode().containsAll(last.forNode()) ? last : lastStable);
         return own.withVariants(
                 resolution.forRequests(),

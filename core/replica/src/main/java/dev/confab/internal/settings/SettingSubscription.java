@@ -3,13 +3,17 @@ package dev.confab.internal.settings;
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.internal.concurrent.CoalescingTask;
 import dev.confab.internal.concurrent.Retry;
+import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.seal.WithheldException;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.watch.ListenerRejections.RejectedKeys;
 import dev.confab.settings.SettingListener;
 import dev.confab.watch.Subscription;
 import dev.confab.watch.Told;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +27,13 @@ final class SettingSubscription<T> implements Subscription {
     private final SettingListener<? super T> listener;
     private final SettingHub hub;
     private final CoalescingTask coalescingTask;
-    private SettingValue<T> heard; // confined to the turns
+    private final RejectedKeys rejected;
+    private SettingValue<T> heard; // confined to the turns, and before the start to the subscriber; as the next
+    private @Nullable T rejectedOld; // the old value of the last call if that threw
+    private volatile boolean isStarted;
     private volatile @Nullable Told told;
     private volatile boolean isClosed;
-    private volatile boolean isSignalled; // since the value was last taken
+    private volatile boolean isSignalled = true; // since the value was last taken
     private volatile CompletableFuture<Void> nextRun = SettingBarrier.SHOWN; // a run is asked for when this completes
     private @Nullable PendingCall<T> held; // guarded by this, as the next three; stays until the listener has returned
     private @Nullable CompletableFuture<Void> nextTold;
@@ -56,6 +63,34 @@ final class SettingSubscription<T> implements Subscription {
         this.hub = updater.binding().hub();
         this.heard = updater.current();
         this.coalescingTask = new CoalescingTask(shared, own, this::deliver, this::failed);
+        LayeredView view = updater.binding().view();
+        this.rejected =
+                hub.listenerRejections().open(updater.name(), view.layers().namespaces(), view);
+    }
+
+    /** Calls the listener on this thread with the present value, and if it throws with the fallback. Only before {@link #start}. */
+    void tellPresent() {
+        SettingValue<T> now = updater.current();
+        heard = now;
+        long start = hub.nanoTime().getAsLong();
+        try {
+            listener.onChange(now.value(), now.value());
+        } catch (Throwable e) {
+            if (now.sources().isEmpty()) { // it had the fallback already
+                throw e;
+            }
+            failRollouts(now, e);
+            reject(now.value(), now, List.of(), e);
+            T fallback = updater.valueWithoutKeys();
+            listener.onChange(fallback, fallback);
+        }
+        onCallEnded(now, start);
+    }
+
+    /** Lets the calls on the executor begin. */
+    void start() {
+        isStarted = true;
+        signal(); // it may have changed meanwhile
     }
 
     /** The setting may have another value. A run that began at once would mostly find its step unfinished, and need a second hand-off. */
@@ -106,6 +141,7 @@ final class SettingSubscription<T> implements Subscription {
             isClosed = true;
             open = held;
         }
+        rejected.close();
         complete(open == null ? null : open.told());
         complete(takeNextTold());
         coalescingTask.close();
@@ -113,7 +149,7 @@ final class SettingSubscription<T> implements Subscription {
     }
 
     private void deliver() {
-        if (isClosed) {
+        if (isClosed || !isStarted) {
             return; // reading the setting would reactivate it if it was closed too
         }
         PendingCall<T> earlier = held();
@@ -141,7 +177,7 @@ final class SettingSubscription<T> implements Subscription {
         Epoch epoch = hub.barrier().epoch();
         long revision = hub.barrier().shownBy(updater.binding());
         SettingValue<T> now = updater.current();
-        CompletableFuture<Void> shown = now.value() == heard.value()
+        CompletableFuture<Void> shown = now.value() == heard.value() && rejectedOld == null
                 ? SettingBarrier.SHOWN
                 : hub.barrier().whenShown();
         if (!shown.isDone()) {
@@ -177,26 +213,54 @@ final class SettingSubscription<T> implements Subscription {
         SettingValue<T> before = heard;
         boolean isReordered = before.value() != now.value() && updater.binding().isReordered(now.value());
         boolean isOther = isReordered || !SafeEquality.areEqual(before.value(), now.value());
-        if (isOther && !isClosed) { // in this order: equals is code of the application, and may take long
+        T old = isOther ? before.value() : oldOfRepeatedCall(before, now);
+        if (old != null && !isClosed) { // in this order: equals is code of the application, and may take long
             long start = hub.nanoTime().getAsLong();
             try {
-                listener.onChange(before.value(), now.value());
+                listener.onChange(old, now.value());
+                rejectedOld = null;
+                rejected.clear();
             } catch (Throwable e) {
                 Retry.rethrowShortage(e);
-                now.forNode()
-                        .forEach(each -> hub.faults()
-                                .report(
-                                        each.rollout(),
-                                        "a listener of " + updater + " threw "
-                                                + e.getClass().getName()));
-                failed(e);
+                if (isOther) { // a repeated call says nothing about candidates
+                    failRollouts(now, e);
+                }
+                List<String> changed = now.keysChangedSince(before);
+                reject(old, now, changed, e);
+                if (changed.isEmpty()) {
+                    rejected.rejectOrder();
+                }
             }
             heard = now; // what follows may run out of memory
-            long tookNanos = hub.nanoTime().getAsLong() - start;
-            told = new Told(updater.toString(), now.origin().revision(), Duration.ofNanos(tookNanos));
-            hub.listenerCalls().returned(tookNanos);
+            onCallEnded(now, start);
         }
         heard = now;
+    }
+
+    /** Null unless a rejected key was written again. A listener that compares old and new must see the same difference as before. */
+    private @Nullable T oldOfRepeatedCall(SettingValue<T> before, SettingValue<T> now) {
+        boolean isWrittenAgain = rejectedOld != null
+                && now.keysChangedSince(before).stream()
+                        .anyMatch(key -> rejected.of(key).isPresent());
+        return isWrittenAgain ? rejectedOld : null;
+    }
+
+    private void failRollouts(SettingValue<T> value, Throwable cause) {
+        String fault = "a listener of " + updater + " threw " + cause.getClass().getName();
+        value.forNode().forEach(each -> hub.faults().report(each.rollout(), fault));
+    }
+
+    /** @param changed if it is empty, all keys of the value are rejected */
+    private void reject(T old, SettingValue<T> now, List<String> changed, Throwable cause) {
+        rejectedOld = old;
+        rejected.threw(changed.isEmpty() ? new TreeSet<>(now.sources().keySet()) : changed, now.sources()::get, cause);
+        failed(cause);
+    }
+
+    private void onCallEnded(SettingValue<T> value, long startNanos) {
+        long tookNanos = hub.nanoTime().getAsLong() - startNanos;
+        told = new Told(updater.toString(), value.origin().revision(), Duration.ofNanos(tookNanos));
+        hub.listenerCalls().returned(tookNanos);
     }
 
     private void failed(Throwable cause) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -103,11 +104,29 @@ public abstract class SettingUpdater<T> {
 
     /** @param own where the listener runs; null for the shared threads */
     public final Subscription listen(SettingListener<? super T> listener, @Nullable Executor own) {
+        SettingSubscription<T> subscription = subscribe(listener, own);
+        subscription.start();
+        return subscription;
+    }
+
+    /** See {@link Setting#follow}. */
+    public final Subscription follow(Consumer<? super T> consumer) {
+        SettingSubscription<T> subscription = subscribe((before, now) -> consumer.accept(now), null);
+        try {
+            subscription.tellPresent();
+        } catch (Throwable e) { // the caller gets no subscription to close
+            subscription.close();
+            throw e;
+        }
+        subscription.start();
+        return subscription;
+    }
+
+    private SettingSubscription<T> subscribe(SettingListener<? super T> listener, @Nullable Executor own) {
         Executor shared = binding().hub().listeners().add(this);
         SettingSubscription<T> subscription = new SettingSubscription<>(this, listener, shared, own);
         followers.add(subscription);
         current(); // wakes it where it rests
-        subscription.signal(); // it may have changed meanwhile
         return subscription;
     }
 
@@ -167,6 +186,9 @@ public abstract class SettingUpdater<T> {
     abstract @Nullable SettingUpdater<?> source();
 
     abstract Handle<?> handle();
+
+    /** What it has if no key is set. For a derived setting, this runs the application's function, which may throw. */
+    abstract T valueWithoutKeys();
 
     /** Shows another value. In a turn. */
     final void show(SettingValue<T> next) {

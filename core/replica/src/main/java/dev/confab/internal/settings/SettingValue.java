@@ -3,12 +3,16 @@ package dev.confab.internal.settings;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.internal.state.rollout.LabelHashes;
 import dev.confab.internal.state.rollout.RequestFilter;
+import dev.confab.model.VersionedValue;
 import dev.confab.settings.Origin;
 import dev.confab.settings.Reading;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +25,7 @@ public final class SettingValue<T> {
 
     private final T value;
     private final Origin origin;
+    private final Map<String, VersionedValue> sources;
     private final List<Candidates> forNode;
     private final List<Candidates> forRequests;
 
@@ -32,9 +37,14 @@ public final class SettingValue<T> {
     private final Object[] variants;
 
     private SettingValue(
-            Reading<T> reading, List<Candidates> forNode, List<Candidates> forRequests, Object[] variants) {
+            Reading<T> reading,
+            Map<String, VersionedValue> sources,
+            List<Candidates> forNode,
+            List<Candidates> forRequests,
+            Object[] variants) {
         this.value = reading.value();
         this.origin = reading.origin();
+        this.sources = sources;
         this.forNode = forNode;
         this.forRequests = forRequests;
         this.variants = variants;
@@ -44,19 +54,19 @@ public final class SettingValue<T> {
 
     /** A value that no rollout concerns. */
     public static <T> SettingValue<T> of(Reading<T> reading) {
-        return of(reading, List.of());
+        return of(reading, Map.of(), List.of());
     }
 
-    /** A value that was made with those candidates. */
-    static <T> SettingValue<T> of(Reading<T> reading, List<Candidates> forNode) {
-        return new SettingValue<>(reading, forNode, List.of(), NO_VARIANTS);
+    /** A value that was made of those keys, with those candidates. */
+    static <T> SettingValue<T> of(Reading<T> reading, Map<String, VersionedValue> sources, List<Candidates> forNode) {
+        return new SettingValue<>(reading, sources, forNode, List.of(), NO_VARIANTS);
     }
 
     /** Returns this value with variants for those rollouts. If the function has none for a number, such requests get this value. */
     SettingValue<T> withVariants(List<Candidates> rollouts, IntFunction<Optional<T>> variant) {
         Object[] all = rollouts.isEmpty() ? NO_VARIANTS : new Object[1 << rollouts.size()];
         Arrays.setAll(all, number -> number == 0 ? value : variant.apply(number).orElse(value));
-        return new SettingValue<>(reading(), forNode, rollouts, all);
+        return new SettingValue<>(reading(), sources, forNode, rollouts, all);
     }
 
     public T value() {
@@ -90,6 +100,20 @@ public final class SettingValue<T> {
 
     public Origin origin() {
         return origin;
+    }
+
+    /** The keys of which the value was made. */
+    Map<String, VersionedValue> sources() {
+        return sources;
+    }
+
+    /** The keys that were written, removed or replaced by another layer's since that value, sorted. */
+    List<String> keysChangedSince(SettingValue<?> earlier) {
+        return Stream.concat(sources.keySet().stream(), earlier.sources.keySet().stream())
+                .filter(key -> !Objects.equals(sources.get(key), earlier.sources.get(key)))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** The candidates with which the value was made. */

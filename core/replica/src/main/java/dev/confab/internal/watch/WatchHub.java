@@ -9,6 +9,7 @@ import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.replica.ReplicaObserver;
 import dev.confab.internal.replica.ReplicaView;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.rollout.Candidates;
@@ -64,6 +65,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     private int count;
     private boolean isClosed;
     private volatile CandidateFaults faults = CandidateFaults.IGNORED;
+    private volatile ListenerRejections rejections = new ListenerRejections(revision -> Optional.empty(), one -> {});
     private volatile PositionCheck positionCheck = PositionCheck.NEVER;
 
     private WatchHub(
@@ -216,6 +218,22 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     /** Reports listeners that throw on a candidate from now on. */
     public void reportTo(CandidateFaults newFaults) {
         faults = newFaults;
+    }
+
+    /** Records there what later subscriptions reject. */
+    public void recordIn(ListenerRejections newRejections) {
+        rejections = newRejections;
+    }
+
+    ListenerRejections rejections() {
+        return rejections;
+    }
+
+    /** The values that count now for a subscription's subject. */
+    Namespace values(Object subject) {
+        return subject instanceof LayeredView view
+                ? view.present().values()
+                : readableState.state().namespace((String) subject);
     }
 
     void onListenerFailed(WatchSubscription subscription, WatchEvent event, Throwable cause) {

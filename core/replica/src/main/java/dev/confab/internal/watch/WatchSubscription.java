@@ -4,7 +4,10 @@ import dev.confab.internal.concurrent.CoalescingTask;
 import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.seal.WithheldException;
+import dev.confab.internal.state.Namespace;
 import dev.confab.internal.text.Log;
+import dev.confab.internal.watch.ListenerRejections.RejectedKeys;
+import dev.confab.model.VersionedValue;
 import dev.confab.watch.KeyChange;
 import dev.confab.watch.Listener;
 import dev.confab.watch.Subscription;
@@ -12,7 +15,9 @@ import dev.confab.watch.Told;
 import dev.confab.watch.WatchEvent;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -41,6 +46,7 @@ final class WatchSubscription implements Subscription {
     private final Listener listener;
     private final CoalescingTask task;
     private final WatchHub hub;
+    private final RejectedKeys rejectedKeys;
     private @Nullable Mailbox mailbox; // null once closed: a handle that is kept keeps no values alive
     private volatile @Nullable Told told;
     private volatile long toldRevision = -1; // of the last event; -1 before the first, and after a restore
@@ -59,6 +65,8 @@ final class WatchSubscription implements Subscription {
         this.request = request;
         this.listener = listener;
         this.mailbox = mailbox;
+        this.rejectedKeys =
+                hub.rejections().open(namespace, namespaces(), subject instanceof LayeredView view ? view : null);
     }
 
     /** The name of the namespace, or the layered view, whose changes it hears of. */
@@ -139,6 +147,7 @@ final class WatchSubscription implements Subscription {
 
     @Override
     public void close() {
+        rejectedKeys.close();
         synchronized (this) {
             mailbox = null;
             release(Long.MAX_VALUE);
@@ -223,10 +232,12 @@ final class WatchSubscription implements Subscription {
         long start = hub.nanoTime().getAsLong();
         try {
             listener.onChange(event);
+            accept(event);
         } catch (Throwable e) { // whatever it throws, it stays subscribed and its thread lives on
             Retry.rethrowShortage(e);
             hub.listenerCalls().failed();
             hub.onListenerFailed(this, event, e);
+            reject(event, e);
             log.error(
                     "[{}] {} failed at revision={} keys={}; it stays subscribed",
                     hub.node(),
@@ -240,6 +251,31 @@ final class WatchSubscription implements Subscription {
         long tookNanos = hub.nanoTime().getAsLong() - start;
         told = new Told(request.toString(), event.revision(), Duration.ofNanos(tookNanos));
         hub.listenerCalls().returned(tookNanos);
+    }
+
+    private void accept(WatchEvent event) {
+        if (event.isComplete()) { // it is also a call for the keys that it leaves out
+            rejectedKeys.clear();
+        } else if (!rejectedKeys.isEmpty()) {
+            rejectedKeys.returned(event.keys());
+        }
+    }
+
+    private void reject(WatchEvent event, Throwable cause) {
+        if (listener instanceof SelfReportingListener) {
+            return;
+        }
+        Namespace present = hub.values(subject);
+        Map<String, VersionedValue> written = new HashMap<>();
+        for (KeyChange change : event.changes()) {
+            // An event does not say which commit wrote a value. If the key has changed again, another call follows.
+            VersionedValue now = present.lookup(change.key());
+            long revision = now != null && now.version() == change.version() ? now.revision() : event.revision();
+            change.newValue()
+                    .ifPresent(
+                            value -> written.put(change.key(), new VersionedValue(value, change.version(), revision)));
+        }
+        rejectedKeys.threw(event.keys(), written::get, cause);
     }
 
     private synchronized boolean isClosed() {

@@ -32,12 +32,13 @@ public record RejectedRevision(long revision, String key, String reason) {
     /** How many of its newest revisions a client examines, besides those that wrote a rejected value. */
     private static final int EXAMINED_MAX = 200;
 
-    /** Asks the settings, the beans and the decryption about a revision with those changes. Not on the node loop. */
+    /** Asks the settings, the beans, the listeners and the decryption about a revision with those changes. Not on the node loop. */
     static Optional<RejectedRevision> find(ReadPath reads, long revision, List<Change> changes) {
         return reads.settings()
                 .usage()
                 .rejected(revision, changes)
                 .or(() -> reads.settings().beans().of(revision, changes))
+                .or(() -> reads.settings().listenerRejections().of(revision, changes))
                 .map(rejection -> of(revision, rejection))
                 .or(() -> reads.failureAt(revision)
                         .map(failure -> new RejectedRevision(revision, "", String.valueOf(failure.getMessage()))));

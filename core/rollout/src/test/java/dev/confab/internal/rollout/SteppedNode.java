@@ -42,6 +42,7 @@ final class SteppedNode {
     SteppedNode() {
         overlay.observe(views);
         watches = WatchHub.over(overlay, replica, listeners, settings.barrier()::whenShown, () -> 0, 100);
+        watches.recordIn(settings.listenerRejections());
         views.observe(watches);
         CandidateFaults recorder = (id, fault) -> faults.add(id + " " + fault);
         settings.reportTo(recorder);
