@@ -37,6 +37,9 @@ public record Connection(ConfabOptions options, String place, Duration timeout) 
 
     static final String LABEL_VALUE = "confab-cli";
 
+    private static final String STAND_IN =
+            "if a stored value fails the voters' start, run confab node with each one's options and data directory, and correct the value; ";
+
     /** @throws IllegalArgumentException if the settings are not enough or do not fit together */
     static Connection of(ConnectionSettings settings, Duration timeout) {
         return of(settings, timeout, List.of(), List.of());
@@ -169,12 +172,13 @@ public record Connection(ConfabOptions options, String place, Duration timeout) 
         List<Head> heads =
                 status.peers().stream().flatMap(peer -> peer.head().stream()).toList();
         if (heads.isEmpty() || status.leader().isPresent()) {
-            return "check that it runs and can be reached from here, past any firewall, proxy or sidecar; ";
+            return "check that it runs and can be reached from here, past any firewall, proxy or sidecar; "
+                    + (status.leader().isPresent() ? "" : STAND_IN);
         }
         return heads.stream().allMatch(head -> head.epoch().equals(Epoch.NONE))
                 ? "nodes answer, but none of them is in a cluster yet; "
                 : "nodes answer, but no leader does; confab status with a longer --timeout names the silent voters, and confab recover"
-                        + " helps if a majority of them is lost for good; ";
+                        + " helps if a majority of them is lost for good; " + STAND_IN;
     }
 
     static void removeShutdownHook(Thread hook) {

@@ -105,6 +105,7 @@ final class ClusterCommandsTest {
             assertThat(ended.out()).isEmpty();
             assertThat(ended.err())
                     .startsWith("no cluster let this command in at " + seed)
+                    .contains("if a stored value fails the voters' start, run confab node")
                     .hasLineCount(1);
         }
     }
@@ -124,7 +125,7 @@ final class ClusterCommandsTest {
                     .atMost(ShopCluster.PATIENCE)
                     .untilAsserted(() -> assertThat(shop.run(status).err())
                             .contains("none of them is in a cluster yet", "waits for: seed " + seeds.get(1))
-                            .doesNotContain("recover"));
+                            .doesNotContain("recover", "stored value"));
             assertThat(first.status().isReady()).isFalse();
         }
     }

@@ -27,6 +27,7 @@ public final class Readiness {
     private volatile Supplier<String> waitingFor = () -> FIRST_STATE;
     private volatile Supplier<Optional<String>> waitingFirstFor = Optional::empty;
     private volatile Supplier<List<String>> causes = List::of;
+    private volatile String advice = "";
     private volatile @Nullable String failure;
     private volatile boolean allowsFallback = true;
 
@@ -52,6 +53,11 @@ public final class Readiness {
     /** Adds those causes to whatever the node waits for; they are asked for on any thread. */
     public void explainWith(Supplier<List<String>> causes) {
         this.causes = causes;
+    }
+
+    /** Ends the message of a wait that has failed with that way out; null for none. */
+    public void advise(@Nullable String wayOut) {
+        advice = wayOut == null ? "" : ". " + wayOut;
     }
 
     /** From now on {@link #await} fails if the node is late, even if there is a fallback. */
@@ -120,7 +126,7 @@ public final class Readiness {
         } catch (TimeoutException e) {
             if (fallback == null || !allowsFallback) {
                 throw new IllegalStateException(
-                        "node " + node + " is not ready after " + atMost + ", it waits for: " + waiting(), e);
+                        "node " + node + " is not ready after " + atMost + ", it waits for: " + waiting() + advice, e);
             }
             log.warn("[{}] is not ready after {} and serves {}; it waits for: {}", node, atMost, fallback, waiting());
         }

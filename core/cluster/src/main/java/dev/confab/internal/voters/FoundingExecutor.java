@@ -1,5 +1,6 @@
 package dev.confab.internal.voters;
 
+import dev.confab.gossip.wire.Address;
 import dev.confab.gossip.wire.PeerId;
 import dev.confab.internal.context.NodeContext;
 import dev.confab.internal.gossip.membership.FormationOutcome;
@@ -54,6 +55,8 @@ final class FoundingExecutor {
     void onOutcome(FormationOutcome outcome) {
         unfinished = outcome;
         unloggedReason = null;
+        context.readiness()
+                .advise(outcome instanceof FormationOutcome.Undecided && isSeed() ? WaitReason.ALL_SEEDS : null);
         if (outcome instanceof FormationOutcome.Undecided undecided) {
             waitFor(undecided.reason());
             unloggedReason = undecided.reason();
@@ -66,6 +69,11 @@ final class FoundingExecutor {
             abandon(abandon.reason());
         }
         unfinished = null;
+    }
+
+    private boolean isSeed() {
+        Address address = context.gossip().self().address();
+        return context.options().seeds().stream().anyMatch(seed -> seed.means(name, address));
     }
 
     void onTick() {

@@ -8,8 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Why a starting node is not ready. Each text follows "it waits for: ". */
+/** Why a starting node is not ready. Each reason follows "it waits for: ". */
 final class WaitReason {
+
+    /** For a seed that knows no cluster. A release that waits for each machine before it goes to the next would never end. */
+    static final String ALL_SEEDS =
+            "A new cluster needs all its seeds at once. If the first release goes one machine at a time,"
+                    + " run confab node on the others until their turn, each with that host's options and data directory";
 
     private static final String DISK_WRITE = "a write to its disk";
 

@@ -52,6 +52,16 @@ final class DiagnosisTest {
     }
 
     @Test
+    void shouldNameAStandInForVotersThatAValueKeepsFromStarting() {
+        List<Voter> voters = List.of(VOTERS.get(0), new Voter("b", Optional.empty(), false));
+
+        assertThat(findings(voters, List.of(), List.of("b")))
+                .first()
+                .asString()
+                .contains("nobody leads", "If a stored value fails a voter's start, run confab node");
+    }
+
+    @Test
     void shouldNotAdviseToStartADeletedPod() {
         List<Voter> voters = List.of(VOTERS.get(0), new Voter("b", Optional.empty(), false));
         ClusterReport cluster = new ClusterReport(voters, List.of(), List.of(), List.of());

@@ -25,6 +25,10 @@ public final class Diagnosis {
     public static final String RECOVER =
             "if a majority of the voters is gone for good, as deleted pods are, keep the other nodes running and run confab recover";
 
+    /** Without it, the value could be corrected only by a cluster that it keeps from starting. */
+    private static final String STAND_IN =
+            "If a stored value fails a voter's start, run confab node with that voter's options and data directory, and correct the value";
+
     private final boolean hasPods;
     private final List<Finding> findings = new ArrayList<>();
 
@@ -83,7 +87,8 @@ public final class Diagnosis {
                     "nobody leads, so nothing can be written",
                     hasPods
                             ? RECOVER
-                            : "a majority of the voters must reach each other and be able to write to their disks");
+                            : "a majority of the voters must reach each other and be able to write to their disks. "
+                                    + STAND_IN);
         }
         if (answering == 0) {
             return add(
