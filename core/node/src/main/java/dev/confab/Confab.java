@@ -412,6 +412,14 @@ public final class Confab implements AutoCloseable {
     }
 
     /**
+     * Returns where a server's filter reports its requests, so that rollouts are judged by them. The first call turns that check on, unless
+     * {@code confab.rollout-error-rise} is {@code off}. Cheap enough to call for each request.
+     */
+    public Requests requests() {
+        return new Requests(instance.requestLog());
+    }
+
+    /**
      * Waits until a share of the living nodes has applied a revision: their settings and Spring beans show it, and their listeners have
      * returned. Nodes that are {@linkplain #vanishedNodes cut off} do not count. It also waits for that share of the {@linkplain
      * Adoption#clients clients} whose layers the revision touches, but five seconds at most for one that does not report it.

@@ -7,10 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.Requests;
 import dev.confab.Rollout;
 import dev.confab.RolloutControl;
-import dev.confab.internal.rollout.RequestLog;
-import dev.confab.internal.rollout.RequestState;
 import dev.confab.internal.rollout.RolloutEvidence;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.codec.StateCodec;
@@ -124,13 +123,12 @@ final class ClientRolloutTest {
     @Test
     void shouldSayWhyAClientIsPendingThatRequiresEvidenceOrMostlyFails() {
         Application application = start(options("orders").rolloutRequireEvidence(true));
-        RequestLog requests = SingleVoter.instanceOf(application.confab).watchRequests(0.05);
+        Requests requests = application.confab.requests();
         RolloutControl control = start(rollout("2").paused());
         application.awaitSize(2);
         awaitPending(control, "it requires evidence, and has none");
 
-        IntStream.range(0, 20)
-                .forEach(request -> requests.begin(() -> RequestState.WAITING).end(RequestState.FAILED));
+        IntStream.range(0, 20).forEach(request -> requests.begin(null).end(500));
 
         awaitPending(control, "most requests fail or are slow");
     }
@@ -146,9 +144,8 @@ final class ClientRolloutTest {
     @Test
     void shouldAbortAValueThatFailsTheRequestsOfAClient() {
         Application application = start(options("orders"));
-        RequestLog requests = SingleVoter.instanceOf(application.confab).watchRequests(0.05);
-        IntStream.range(0, 1_000)
-                .forEach(request -> requests.begin(() -> RequestState.WAITING).end(RequestState.ANSWERED));
+        Requests requests = application.confab.requests();
+        IntStream.range(0, 1_000).forEach(request -> requests.begin(null).end(200));
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(rollout("2").preview().toString())
                         .contains("step 1")
@@ -160,8 +157,7 @@ final class ClientRolloutTest {
             assertThat(evidence.unreadKeys()).containsExactly(Map.entry(ORDERS, List.of("typo")));
         });
 
-        IntStream.range(0, 20)
-                .forEach(request -> requests.begin(() -> RequestState.WAITING).end(RequestState.FAILED));
+        IntStream.range(0, 20).forEach(request -> requests.begin(null).end(500));
 
         assertThat(end(control)).contains("aborted", "client is unwell").doesNotContain("1000");
         RolloutEvidence evidence = SingleVoter.instanceOf(voter)

@@ -221,7 +221,7 @@ public final class Client extends Instance {
     }
 
     @Override
-    public RequestLog watchRequests(double riseMax) {
+    protected RequestLog watchRequests(double riseMax) {
         return trials.watchRequests(riseMax);
     }
 

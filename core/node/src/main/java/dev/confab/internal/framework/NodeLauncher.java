@@ -48,6 +48,7 @@ public final class NodeLauncher {
     private final String application;
     private final String node;
     private final @Nullable Duration readyWithin;
+    private final String errorRise;
     private final boolean hasFounders;
     private final Optional<ClientOptions> client;
 
@@ -57,7 +58,8 @@ public final class NodeLauncher {
         this.application = application;
         this.log = log;
         this.readyWithin = source.find("ready-within", Duration.class).orElse(null);
-        var unused = RequestCheck.parse(source.text(OptionTable.ERROR_RISE).orElse("")); // fails before the node starts
+        this.errorRise = source.text(OptionTable.ERROR_RISE).orElse("");
+        var unused = RequestCheck.parse(errorRise); // fails before the node starts
         this.client = ClientProperties.find(source);
         this.hasFounders =
                 client.isEmpty() && source.find("founders", Integer.class).isPresent();
@@ -134,7 +136,7 @@ public final class NodeLauncher {
             requireCluster();
         }
         try {
-            return (Confab) NodeAccess.CONFAB.get().startForBeans(options());
+            return RequestCheck.configure((Confab) NodeAccess.CONFAB.get().startForBeans(options()), errorRise);
         } catch (PortInUseException e) {
             throw hasFounders ? e : NodePlace.explained(known(), e);
         }

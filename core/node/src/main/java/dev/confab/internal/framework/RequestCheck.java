@@ -1,11 +1,14 @@
 package dev.confab.internal.framework;
 
 import dev.confab.Confab;
+import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.options.OptionTable;
 import dev.confab.internal.rollout.RequestLog;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -45,9 +48,22 @@ public record RequestCheck(double riseMax) {
         return Optional.of(new RequestCheck(Double.parseDouble(percent.group(1)) / 100));
     }
 
-    /** Turns the check on, and returns the log to which the framework adds each request. */
+    /** Gives that node the option's value, which counts once somebody reports requests. Throws as {@link #parse}. */
+    public static Confab configure(Confab confab, String text) {
+        NodeAccess.CONFAB
+                .get()
+                .instance(confab)
+                .limitErrorRise(parse(text)
+                        .map(check -> OptionalDouble.of(check.riseMax))
+                        .orElse(OptionalDouble.empty()));
+        return confab;
+    }
+
+    /** Turns the check on, and returns the log to which the framework adds each request. {@link Confab#requests} adds to the same one. */
     public RequestLog start(Confab confab) {
-        return NodeAccess.CONFAB.get().instance(confab).watchRequests(riseMax);
+        Instance instance = NodeAccess.CONFAB.get().instance(confab);
+        instance.limitErrorRise(OptionalDouble.of(riseMax));
+        return Objects.requireNonNull(instance.requestLog());
     }
 
     /** Whether the {@code User-Agent} is that of a probe, which may also call an endpoint of the application's own. */

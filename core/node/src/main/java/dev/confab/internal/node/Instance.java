@@ -19,7 +19,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What runs behind a {@code Confab}: a {@link Node} of the cluster, or a client that reads through a URL. Here is what both can do. All
@@ -27,12 +29,17 @@ import java.util.concurrent.CompletableFuture;
  */
 public abstract class Instance implements AutoCloseable {
 
+    /** The default of {@code confab.rollout-error-rise}, for a start that reads no options. */
+    public static final double ERROR_RISE_DEFAULT = 0.05;
+
     protected final NodeOptions options;
     protected final Clock clock = Clock.systemUTC();
     protected final NodeThreads threads;
     protected final LocalState local;
     protected final ReadPath reads;
     private final ApplicationCalls calls;
+    private volatile OptionalDouble errorRiseMax = OptionalDouble.of(ERROR_RISE_DEFAULT);
+    private volatile @Nullable RequestLog requestLog;
 
     protected Instance(NodeOptions options, NodeThreads threads, LocalState local) {
         this.options = options;
@@ -67,14 +74,27 @@ public abstract class Instance implements AutoCloseable {
     /** Adds a check that runs while this instance has candidates. */
     public abstract Subscription check(String name, HealthCheck check);
 
+    /** Turns on the check of requests with that bound. Each call returns the same log. */
+    protected abstract RequestLog watchRequests(double riseMax);
+
     /**
-     * Turns on the check of requests during rollouts, and returns the log in which a framework counts them. A second call
-     * returns the same log, and replaces the bound.
+     * Sets by how much the share of server errors may rise with candidates. It does not turn the check on.
      *
-     * @param riseMax by how much the share of server errors may rise with candidates; 0.05 allows 7 % after 2 %
-     * @throws IllegalArgumentException unless it is at least 0 and below 1
+     * @param riseMax 0.05 allows 7 % after 2 %; empty for no check
      */
-    public abstract RequestLog watchRequests(double riseMax);
+    public final void limitErrorRise(OptionalDouble riseMax) {
+        errorRiseMax = riseMax;
+        requestLog = null;
+    }
+
+    /** Turns on the check of requests during rollouts, and returns the log that counts them; null if there is to be no check. */
+    public final @Nullable RequestLog requestLog() {
+        OptionalDouble riseMax = errorRiseMax;
+        if (requestLog == null && riseMax.isPresent()) {
+            requestLog = watchRequests(riseMax.getAsDouble());
+        }
+        return requestLog;
+    }
 
     /** From now on it is pending in a rollout until a check vouches for it. */
     public abstract void requireEvidence();

@@ -425,7 +425,7 @@ public final class Node extends Instance {
     }
 
     @Override
-    public RequestLog watchRequests(double riseMax) {
+    protected RequestLog watchRequests(double riseMax) {
         return rollouts.watchRequests(riseMax);
     }
 

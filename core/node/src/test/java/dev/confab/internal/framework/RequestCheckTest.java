@@ -3,6 +3,7 @@ package dev.confab.internal.framework;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.internal.node.Instance;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,6 +13,7 @@ final class RequestCheckTest {
     @Test
     void shouldTakePercentagePointsAndFiveByDefault() {
         assertThat(RequestCheck.parse("")).contains(new RequestCheck(0.05));
+        assertThat(RequestCheck.parse("")).contains(new RequestCheck(Instance.ERROR_RISE_DEFAULT));
         assertThat(RequestCheck.parse("0.5%")).contains(new RequestCheck(0.005));
         assertThat(RequestCheck.parse("0 %")).contains(new RequestCheck(0));
     }
