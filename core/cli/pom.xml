@@ -72,6 +72,12 @@
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>
     <dependency>
+      <!-- confab init and confab issue make certificates. -->
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
     </dependency>
@@ -208,6 +214,7 @@
                   <!-- In the jar of confab-gossip already, under other names. -->
                   <exclude>commons-io:*</exclude>
                   <!-- Named by nothing that runs. -->
+                  <exclude>org.bouncycastle:bcutil-jdk18on</exclude>
                   <exclude>com.google.errorprone:*</exclude>
                 </excludes>
               </artifactSet>
@@ -251,6 +258,15 @@
                     <include>org/bouncycastle/math/**</include>
                     <include>org/bouncycastle/util/**</include>
                     <include>META-INF/versions/*/org/bouncycastle/util/**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <!-- What builds a certificate; the JDK signs it. -->
+                  <artifact>org.bouncycastle:bcpkix-jdk18on</artifact>
+                  <includes>
+                    <include>org/bouncycastle/cert/*.class</include>
+                    <include>org/bouncycastle/cert/bc/**</include>
+                    <include>org/bouncycastle/operator/*.class</include>
                   </includes>
                 </filter>
               </filters>

@@ -25,6 +25,8 @@ import dev.confab.cli.rollout.RolloutCommand;
 import dev.confab.cli.rollout.RolloutStartCommand;
 import dev.confab.cli.sealing.SealCommand;
 import dev.confab.cli.sealing.SealingCommand;
+import dev.confab.cli.setup.InitCommand;
+import dev.confab.cli.setup.IssueCommand;
 import dev.confab.cli.write.ImportCommand;
 import dev.confab.cli.write.LabelCommand;
 import dev.confab.cli.write.PendingCommand;
@@ -67,7 +69,7 @@ final class CommandTree {
             "history", "Review and undo changes",
             "import", "Work with files and Git",
             "access", "Manage access and secrets",
-            "node", "Run the cluster",
+            "init", "Run the cluster",
             "backup", "Back up and recover",
             "help", "Get help");
 
@@ -102,6 +104,8 @@ final class CommandTree {
         commands.put("quota", QuotaCommand::new);
         commands.put("seal", SealCommand::new);
         commands.put("sealing", SealingCommand::new);
+        commands.put("init", InitCommand::new);
+        commands.put("issue", IssueCommand::new);
         commands.put("node", NodeCommand::new);
         commands.put("agent", AgentCommand::new);
         commands.put("status", StatusCommand::new);

@@ -41,7 +41,7 @@ final class AccessCommandsTest {
     /** The commands that send no write: all others must be in {@link #shouldCarryTheTokenInEveryCommandThatWrites}. */
     private static final String READING =
             "help,get,explain,find,notify,list,list get,flag,export,migrate,plan,history,diff,rollout,rollout show,schema,pending,"
-                    + "watch,status,backup,backups,backups init,backups move,restore,recover,node,agent,access,access explain,access denials,access whoami,seal,sealing,sealing id,client,client list,tenant,quota,limits";
+                    + "watch,status,backup,backups,backups init,backups move,restore,recover,init,issue,node,agent,access,access explain,access denials,access whoami,seal,sealing,sealing id,client,client list,tenant,quota,limits";
 
     @TempDir
     static Path home;

@@ -113,6 +113,7 @@ final class ArchiveIT {
             confab get,                                [-XX:TieredStopAtLevel=1][-jar]
             confab --cluster shop node,                [-jar]
             confab --cluster agent node,               [-jar]
+            confab init shop localhost,                [-jar]
             confab put prod/shop agent node,           [-XX:TieredStopAtLevel=1][-jar]
             confab agent,                              [-XX:+UseSerialGC][-Xms32m][-jar]
             confab --cluster node --url=u --json agent, [-XX:+UseSerialGC]

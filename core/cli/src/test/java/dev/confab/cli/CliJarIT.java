@@ -83,6 +83,29 @@ class CliJarIT {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldMakeAndRenewCertificatesWhateverClusterTheEnvironmentNames() throws Exception {
+        Ended ended = shell("""
+                set -e; export CONFAB_CONFIG=missing.properties
+                confab init trial localhost
+                confab issue 127.0.0.2 --directory trial --json
+                cd trial; confab issue --renew --json""");
+
+        assertThat(ended.exitCode()).as(ended.err()).isZero();
+        assertThat(ended.err()).isEmpty();
+        assertThat(ended.out())
+                .containsSubsequence(
+                        "export CONFAB_CONFIG=" + home.toRealPath() + "/trial/operator/confab.properties",
+                        "https://localhost:7602/console/",
+                        "\"confab:trial:node:127.0.0.2\"",
+                        "\"127.0.0.2/node.pem\"",
+                        "\"operator/node.pem\"");
+        assertThat(home.resolve("trial/127.0.0.2/confab.properties"))
+                .content()
+                .contains("confab.cluster=trial\n", "confab.seeds=localhost:7600\n");
+    }
+
+    @Test
     void shouldReadEveryFormat() throws Exception {
         shop.map("jar/two").put("a.b", "0").join();
         for (String[] file :
