@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes a node once. A node with {@code founders} must hand over its vote before its process ends, so it has a shutdown hook, and a second
+ * Closes a node once. A node with {@code founders} must hand over its vote before its process ends, so it has a shutdown hook. With a hook, a second
  * caller waits for the first: the JVM halts as soon as the last hook returns. Thread-safe.
  */
 final class Closer {
@@ -37,8 +37,11 @@ final class Closer {
         this.closeParts = closeParts;
     }
 
-    /** Closes the node when the JVM shuts down, as it does on SIGTERM. */
+    /** Closes the node when the JVM shuts down, as it does on SIGTERM. Idempotent. */
     void closeOnShutdown() {
+        if (hook != null) {
+            return;
+        }
         String name = "confab-" + options.node() + "-shutdown";
         Thread thread = DetachedThreads.factory(task -> new Thread(null, task, name, 0, false))
                 .newThread(this::onShutdown);
@@ -58,8 +61,8 @@ final class Closer {
                 closed.countDown();
                 removeHook();
             }
-        } else if (options.isReplaceable() && !CallbackThreads.isCurrent()) { // the first caller waits for callbacks
-            awaitClosed();
+        } else if ((options.isReplaceable() || hook != null) && !CallbackThreads.isCurrent()) {
+            awaitClosed(); // not in a callback: the first caller waits for those
         }
     }
 
@@ -88,7 +91,7 @@ final class Closer {
         if (!hasBegun.get() && !mayBeStalled()) {
             log.info(
                     "[{}] closes because the JVM shuts down; reads go on. An application that still writes during its"
-                            + " shutdown sets withoutShutdownHook() and closes the node itself",
+                            + " shutdown uses the builder, with withoutShutdownHook(), and closes the node itself",
                     options.node());
         }
         close();

@@ -63,9 +63,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Queue;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -127,6 +130,7 @@ public final class Confab implements AutoCloseable {
     private final @Nullable FrontEnds frontEnds;
     private final Closer closer;
     private volatile @Nullable InitialValues initialValues; // only a node in memory has them
+    private volatile @Nullable LayeredMap layers; // only one that was started from the environment has them
 
     private Confab(ConfabOptions options, Instance instance, @Nullable FrontEnds frontEnds) {
         this.instance = instance;
@@ -159,6 +163,45 @@ public final class Confab implements AutoCloseable {
             confab.closer.closeOnShutdown();
         }
         return confab;
+    }
+
+    /**
+     * Starts the node or the client that this process's options describe, waits until it {@linkplain #awaitReady is ready}, and closes it
+     * when the JVM ends. An option such as {@code confab.seeds} is a system property, else the variable {@code CONFAB_SEEDS}, else a key
+     * of the file that {@code CONFAB_CONFIG} or {@code confab.config} names. {@link #layers} then has the application's values.
+     *
+     * @throws IllegalArgumentException if the options name no cluster, or one of them is mistyped or not usable
+     * @throws IllegalStateException as {@link #start(ConfabOptions)}, and if it is not ready within {@code confab.ready-within}
+     * @throws UncheckedIOException as {@link #start(ConfabOptions)}, and if the file cannot be read
+     */
+    public static Confab startFromEnvironment() {
+        Properties system = System.getProperties();
+        Map<String, String> properties = new HashMap<>();
+        for (String name : system.stringPropertyNames()) {
+            properties.put(name, system.getProperty(name, ""));
+        }
+        return start(new EnvironmentStart(properties, System.getenv()));
+    }
+
+    /**
+     * As {@link #startFromEnvironment()}, with that map in place of the system properties and the variables. It may have names of both
+     * kinds, such as {@code confab.namespace} and {@code CONFAB_CONFIG}.
+     */
+    public static Confab startFromEnvironment(Map<String, String> environment) {
+        Map<String, String> copy = Map.copyOf(environment);
+        return start(new EnvironmentStart(copy, copy));
+    }
+
+    private static Confab start(EnvironmentStart start) {
+        Confab confab = start.start();
+        try {
+            confab.closer.closeOnShutdown();
+            confab.layers = start.awaitLayers(confab);
+            return confab;
+        } catch (RuntimeException | Error e) {
+            confab.close();
+            throw e;
+        }
     }
 
     private static Confab start(ConfabOptions options, Function<NodeOptions, Node> startNode, boolean hasBeans) {
@@ -359,6 +402,20 @@ public final class Confab implements AutoCloseable {
      */
     public LayeredMap layered(String... names) {
         return LayeredMap.of(instance, List.of(names));
+    }
+
+    /**
+     * Returns the application's values: {@code confab.namespace} over its parents, or the list in {@code confab.layers}.
+     *
+     * @throws IllegalStateException unless {@link #startFromEnvironment()} started this node, and found a namespace
+     */
+    public LayeredMap layers() {
+        LayeredMap found = layers;
+        if (found == null) {
+            throw new IllegalStateException("layers() needs Confab.startFromEnvironment() with a namespace, and " + this
+                    + " has none; set CONFAB_NAMESPACE, or name the layers with layered(...)");
+        }
+        return found;
     }
 
     /**
@@ -879,7 +936,7 @@ public final class Confab implements AutoCloseable {
     /**
      * Says goodbye to the others, stops the node within {@link ConfabOptions.Builder#closeWithin} and frees its port, its threads and its data directory. Writes that are under way
      * fail. Reads, {@link #status} and {@link #awaitReady} go on, from the last state; later writes fail with {@link dev.confab.model.ClosedException}. Idempotent.
-     * With {@link ConfabOptions.Builder#founders} a shutdown hook calls it, and a second caller waits for the first.
+     * With {@link ConfabOptions.Builder#founders} or {@link #startFromEnvironment()} a shutdown hook calls it, and a second caller waits for the first.
      */
     @Override
     public void close() {

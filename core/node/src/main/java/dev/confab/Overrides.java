@@ -34,8 +34,8 @@ public final class Overrides {
     }
 
     /**
-     * The system properties that begin with the prefix; what follows it is the key. With {@code confab.} the flag {@code
-     * -Dconfab.checkout.timeout=1s} overrides {@code checkout.timeout}.
+     * The system properties that begin with the prefix; what follows it is the key. With {@code orders.} the flag {@code
+     * -Dorders.checkout.timeout=1s} overrides {@code checkout.timeout}. Use a prefix of your own: {@code confab.} is that of the options.
      */
     public static Overrides systemProperties(String prefix) {
         return systemProperties(prefix, System.getProperties());
@@ -57,10 +57,10 @@ public final class Overrides {
 
     /**
      * The environment variables that begin with the prefix. What follows it becomes the key: in lower case, {@code __} for a
-     * dash, {@code _} for a dot. With {@code CONFAB_} the variable {@code CONFAB_CHECKOUT_MAX__WAIT} overrides {@code
-     * checkout.max-wait}; settings find {@code maxWait} there too, and in {@code CONFAB_CHECKOUT_MAXWAIT} and {@code
-     * CONFAB_CHECKOUT_MAX_WAIT}. One without a value counts for texts only. Those that Kubernetes sets for each service are left
-     * out.
+     * dash, {@code _} for a dot. With {@code ORDERS_} the variable {@code ORDERS_CHECKOUT_MAX__WAIT} overrides {@code
+     * checkout.max-wait}; settings find {@code maxWait} there too, and in {@code ORDERS_CHECKOUT_MAXWAIT} and {@code
+     * ORDERS_CHECKOUT_MAX_WAIT}. One without a value counts for texts only. Those that Kubernetes sets for each service are left
+     * out. Use a prefix of your own: a variable with Confab's sets an option, or fails the start if it only resembles one.
      */
     public static Overrides environment(String prefix) {
         return environment(prefix, System.getenv());

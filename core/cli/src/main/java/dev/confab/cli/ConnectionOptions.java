@@ -1,5 +1,6 @@
 package dev.confab.cli;
 
+import dev.confab.internal.options.Durations;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -98,7 +99,7 @@ final class ConnectionOptions {
     synchronized Duration timeout(Map<String, String> environment, Consumer<String> warn) {
         if (timeout == null) {
             String text = environment.getOrDefault("CONFAB_TIMEOUT", "").strip();
-            Optional<Duration> found = DurationConverter.find(text)
+            Optional<Duration> found = Durations.find(text)
                     .filter(time -> time.compareTo(TIMEOUT_MIN) >= 0 && time.compareTo(TIMEOUT_MAX) <= 0);
             if (found.isEmpty() && !text.isEmpty()) {
                 warn.accept(

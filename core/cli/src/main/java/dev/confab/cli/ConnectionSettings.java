@@ -1,17 +1,14 @@
 package dev.confab.cli;
 
-import dev.confab.format.ConfigFile;
+import dev.confab.internal.options.OptionTexts;
+import dev.confab.internal.options.TextOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * CONFAB_SEEDS}, else {@code confab.seeds} in a file. Immutable.
  */
 public record ConnectionSettings(Map<String, ?> said, Map<String, String> environment, Map<String, String> file) {
-
-    private static final String PREFIX = "confab.";
 
     /**
      * Reads the file, if there is one.
@@ -32,10 +27,10 @@ public record ConnectionSettings(Map<String, ?> said, Map<String, String> enviro
         String named = environment.get("CONFAB_CONFIG");
         if (config != null || named != null) {
             return new ConnectionSettings(
-                    said, environment, ConfigFile.read(config != null ? config : Path.of(String.valueOf(named))));
+                    said, environment, OptionTexts.read(config != null ? config : Path.of(String.valueOf(named))));
         }
         Path own = home(environment).resolve(".confab.properties");
-        return new ConnectionSettings(said, environment, Files.exists(own) ? ConfigFile.read(own) : Map.of());
+        return new ConnectionSettings(said, environment, Files.exists(own) ? OptionTexts.read(own) : Map.of());
     }
 
     public Path home() {
@@ -67,34 +62,12 @@ public record ConnectionSettings(Map<String, ?> said, Map<String, String> enviro
         return findSaid(name).or(() -> inEnvironment(name)).or(() -> inFile(name));
     }
 
-    /** A name without what Spring Boot ignores in it, so that all its spellings are equal. */
-    public static String folded(String name) {
-        return name.replaceAll("[-_.\\[\\]]", "").toLowerCase(Locale.ROOT);
-    }
-
     private Optional<String> inEnvironment(String name) {
-        return Optional.ofNullable(environment.get(variable(name)))
-                .or(() -> inAnySpelling(environment, "CONFAB_", name));
+        return OptionTexts.ofVariables(environment).find(name);
     }
 
     private Optional<String> inFile(String name) {
-        return Optional.ofNullable(file.get(PREFIX + name))
-                .or(() -> list(PREFIX + name + "["))
-                .or(() -> inAnySpelling(file, PREFIX, name));
-    }
-
-    private static Optional<String> inAnySpelling(Map<String, String> source, String prefix, String name) {
-        Map<String, String> own = new HashMap<>();
-        source.forEach((key, value) -> {
-            if (key.startsWith(prefix)) {
-                own.put(folded(key.substring(prefix.length())), value);
-            }
-        });
-        return Optional.ofNullable(own.get(folded(name)))
-                .or(() -> IntStream.iterate(0, i -> i + 1)
-                        .mapToObj(i -> own.get(folded(name) + i))
-                        .takeWhile(Objects::nonNull)
-                        .reduce((first, next) -> first + "," + next));
+        return OptionTexts.ofProperties(file).find(name);
     }
 
     /** Returns those of the names that the first source with any of them has: the command line, the environment, or the file. */
@@ -129,13 +102,9 @@ public record ConnectionSettings(Map<String, ?> said, Map<String, String> enviro
                 || find("seeds").or(() -> find("discovery")).isEmpty());
     }
 
-    private static String variable(String name) {
-        return "CONFAB_" + name.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT);
-    }
-
     /** The elements of a list with commas; empty if it is not set. */
     public List<String> findAll(String name) {
-        return find(name).map(all -> List.of(all.strip().split("\\s*,\\s*"))).orElse(List.of());
+        return find(name).map(TextOptions::items).orElse(List.of());
     }
 
     /**
@@ -170,14 +139,7 @@ public record ConnectionSettings(Map<String, ?> said, Map<String, String> enviro
      * @throws IllegalArgumentException if they are set, but a name is empty
      */
     public List<String> voters() {
-        List<String> names = findEvenIfBlank("tls.voters")
-                .map(voters -> List.of(voters.strip().split("\\s*,\\s*", -1)))
-                .orElse(List.of());
-        if (names.contains("")) {
-            throw new IllegalArgumentException("--tls-voters, CONFAB_TLS_VOTERS or confab.tls.voters must be names of"
-                    + " certificates with commas between them, but has an empty one");
-        }
-        return names;
+        return findEvenIfBlank("tls.voters").map(TextOptions::voters).orElse(List.of());
     }
 
     /**
@@ -188,14 +150,5 @@ public record ConnectionSettings(Map<String, ?> said, Map<String, String> enviro
     public String require(String name) {
         return find(name)
                 .orElseThrow(() -> new IllegalArgumentException("--" + name.replace('.', '-') + " must be given too"));
-    }
-
-    /** A list in the file has a key for each element. */
-    private Optional<String> list(String beginning) {
-        String elements = file.entrySet().stream()
-                .filter(entry -> entry.getKey().startsWith(beginning))
-                .map(Map.Entry::getValue)
-                .collect(Collectors.joining(","));
-        return Optional.of(elements).filter(joined -> !joined.isEmpty());
     }
 }

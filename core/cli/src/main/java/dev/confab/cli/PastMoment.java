@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.cli.client.ClusterClient;
+import dev.confab.internal.options.Durations;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -27,7 +28,7 @@ public final class PastMoment {
     public static String fixed(String text) {
         return text.endsWith(AGO)
                 ? Instant.now()
-                        .minus(DurationConverter.parse(text.substring(0, text.length() - AGO.length())))
+                        .minus(Durations.parse(text.substring(0, text.length() - AGO.length())))
                         .toString()
                 : text.matches("\\d{4}-\\d{2}-\\d{2}T.*") ? instant(text).toString() : text;
     }

@@ -22,6 +22,8 @@ import dev.confab.internal.options.CommandLineNames;
 import dev.confab.internal.options.Option;
 import dev.confab.internal.options.OptionSource;
 import dev.confab.internal.options.OptionTable;
+import dev.confab.internal.options.OptionTexts;
+import dev.confab.internal.options.TextOptions;
 import dev.confab.internal.text.Log;
 import dev.confab.model.Limit;
 import dev.confab.testing.TestAuthority;
@@ -131,7 +133,7 @@ rollout-require-evidence=true history.on-demand=true http-api.proposals=proposal
     @Test
     void shouldNameTheVariablesThatANodeDoesNotUse() throws Exception {
         Map<String, String> variables = Map.of(
-                "CONFAB_DATA_DIR",
+                "CONFAB_OWN",
                 "a",
                 "CONFAB_BUNDLE",
                 "b",
@@ -142,7 +144,15 @@ rollout-require-evidence=true history.on-demand=true http-api.proposals=proposal
                 "CONFAB_TOKEN",
                 "e");
 
-        assertThat(ofCommand(variables, Map.of()).ignored()).containsExactly("CONFAB_BUNDLE", "CONFAB_DATA_DIR");
+        assertThat(ofCommand(variables, Map.of()).ignored()).containsExactly("CONFAB_BUNDLE", "CONFAB_OWN");
+    }
+
+    @Test
+    void shouldRefuseAMistypedVariableUnlessItIsEmpty() throws Exception {
+        assertThatThrownBy(() -> ofCommand(Map.of("CONFAB_DATA_DIR", "a"), Map.of()))
+                .hasMessageContaining("no option CONFAB_DATA_DIR (did you mean CONFAB_DATA_DIRECTORY?)");
+
+        assertThat(ofCommand(Map.of("CONFAB_DATA_DIR", ""), Map.of()).ignored()).containsExactly("CONFAB_DATA_DIR");
     }
 
     @Test
@@ -267,6 +277,8 @@ rollout-require-evidence=true history.on-demand=true http-api.proposals=proposal
             found.put("Spring, file " + dash, ofSpring(Map.of(), file));
             found.put("node, variables " + dash, ofCommand(variables, Map.of()).options());
             found.put("node, file " + dash, ofCommand(Map.of(), file).options());
+            found.put("plain Java, variables " + dash, ofPlainJava(variables));
+            found.put("plain Java, properties " + dash, ofPlainJava(file));
             assertThat(ofCommand(variables, file).ignored()).isEmpty();
         }
         found.put("node, flags", ofFlags(spelled(options, name -> "confab." + name)));
@@ -317,6 +329,14 @@ rollout-require-evidence=true history.on-demand=true http-api.proposals=proposal
         parser.parseArgs(Stream.concat(Stream.of("node", "--config=" + config), Stream.of(flags))
                 .toArray(String[]::new));
         return parser.getSubcommands().get("node").<NodeCommand>getCommand().settings();
+    }
+
+    private static ConfabOptions ofPlainJava(Map<String, String> environment) {
+        TextOptions options = new TextOptions(
+                OptionTexts.ofProperties(environment),
+                OptionTexts.ofVariables(environment),
+                OptionTexts.ofProperties(Map.of("confab.labels.program", "confab-node")));
+        return new NodeLauncher(options, "", Log.of(NodeLauncher.class)).options();
     }
 
     private static CommandLine parser(Map<String, String> variables) {

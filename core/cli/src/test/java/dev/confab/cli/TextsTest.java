@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.cli.node.StatusReport;
 import dev.confab.internal.json.Json;
+import dev.confab.internal.options.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -47,13 +48,13 @@ class TextsTest {
 
     @Test
     void shouldReadTimes() {
-        assertThat(DurationConverter.parse("1h30m")).isEqualTo(Duration.ofMinutes(90));
-        assertThat(DurationConverter.parse("500ms")).isEqualTo(Duration.ofMillis(500));
-        assertThat(DurationConverter.parse("1.5s")).isEqualTo(Duration.ofMillis(1500));
-        assertThat(DurationConverter.parse("PT5M")).isEqualTo(DurationConverter.parse("5 m"));
-        assertThat(DurationConverter.parse("30m1h1h")).isEqualTo(Duration.ofMinutes(150));
+        assertThat(Durations.parse("1h30m")).isEqualTo(Duration.ofMinutes(90));
+        assertThat(Durations.parse("500ms")).isEqualTo(Duration.ofMillis(500));
+        assertThat(Durations.parse("1.5s")).isEqualTo(Duration.ofMillis(1500));
+        assertThat(Durations.parse("PT5M")).isEqualTo(Durations.parse("5 m"));
+        assertThat(Durations.parse("30m1h1h")).isEqualTo(Duration.ofMinutes(150));
         for (String wrong : List.of("", "5", "-5m", "m5", "1w")) {
-            assertThatThrownBy(() -> DurationConverter.parse(wrong)).hasMessageContaining("30s");
+            assertThatThrownBy(() -> Durations.parse(wrong)).hasMessageContaining("30s");
         }
     }
 

@@ -83,6 +83,31 @@ final class StartRefusalsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "CONFAB_DATA_DIR, a, CONFAB_DATA_DIRECTORY",
+        "CONFAB_TLSCERTIFICATE, a, CONFAB_TLS_CERTIFICATE",
+        "confab.data-dir, a, confab.data-directory",
+        "CONFAB_NAMSPACE, '', CONFAB_NAMESPACE"
+    })
+    void shouldRefuseAMistypedVariableUnlessItIsEmptyOrTheNodeIsInMemory(String typed, String namespace, String meant) {
+        String option = "--confab.namespace=" + namespace;
+
+        assertThatThrownBy(() -> runWith(Map.of(typed, "a"), option, "--confab.single=true"))
+                .isInstanceOf(NodeStartException.class)
+                .hasMessageContaining("no option " + typed + " (did you mean " + meant + "?)");
+        runWith(Map.of(typed, ""), option, "--confab.single=true");
+        runWith(Map.of(typed, "a"), option, "--confab.in-memory=true");
+    }
+
+    private static void runWith(Map<String, Object> variables, String... arguments) {
+        StandardEnvironment environment = new StandardEnvironment();
+        environment.getPropertySources().addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables));
+        SpringApplication application = Application.of(Empty.class);
+        application.setEnvironment(environment);
+        application.run(arguments).close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "confab.seed, confab.seeds",
         "confab.dataDir, confab.data-directory",
         "confab.namspace, confab.namespace"

@@ -14,6 +14,7 @@ import dev.confab.internal.local.PodDefaults;
 import dev.confab.internal.options.ClientProperties;
 import dev.confab.internal.options.LayerOptions;
 import dev.confab.internal.options.OptionTable;
+import dev.confab.internal.options.OptionTexts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class AgentSettings {
     /** @throws IllegalArgumentException if an option is missing, or a value is not one that its option takes */
     AgentSettings(ConnectionSettings settings, Map<String, String> labels, boolean isOnce) {
         this.source = new CommandOptions(settings);
+        source.refuseMistypedVariables();
         String namespace = source.text("namespace")
                 .orElseThrow(() -> new IllegalArgumentException("an agent needs a NAMESPACE, or confab.namespace"));
         this.layers = readLayers(namespace, settings.findSaid(LayerOptions.LAYERS));
@@ -88,7 +90,7 @@ final class AgentSettings {
                 .label("application", namespace.substring(namespace.lastIndexOf('/') + 1));
         client.ifPresentOrElse(found -> ClientProperties.read(source, found, options), () -> readNode(others));
         List<String> mistyped = ignored().stream()
-                .filter(name -> ConnectionSettings.folded(name).startsWith("confabagent"))
+                .filter(name -> OptionTexts.folded(name).startsWith("confabagent"))
                 .toList();
         if (!mistyped.isEmpty()) { // a file would be written without its check
             throw new IllegalArgumentException("an agent has no options " + mistyped

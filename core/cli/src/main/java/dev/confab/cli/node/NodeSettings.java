@@ -30,6 +30,7 @@ public final class NodeSettings {
     /** @throws IllegalArgumentException if a value is not one that its option takes */
     NodeSettings(ConnectionSettings settings, Map<String, String> labels) {
         this.source = new CommandOptions(settings);
+        source.refuseMistypedVariables();
         if (source.text("founders").isEmpty()) { // with founders, the library's defaults are right
             if (!hasOthers()) {
                 options.listen(ALONE);

@@ -8,6 +8,7 @@ import dev.confab.cli.Report;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.rollout.StepReport;
 import dev.confab.internal.api.message.Problem;
+import dev.confab.internal.options.Durations;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Stack;
@@ -50,8 +51,7 @@ public final class WaitOption {
         @SuppressWarnings("JdkObsolete") // picocli's signature
         public boolean preprocess(Stack<String> rest, CommandSpec command, ArgSpec option, Map<String, Object> info) {
             boolean isAttached = "=".equals(info.get("separator"));
-            if (!isAttached
-                    && (rest.isEmpty() || DurationConverter.find(rest.peek()).isEmpty())) {
+            if (!isAttached && (rest.isEmpty() || Durations.find(rest.peek()).isEmpty())) {
                 rest.push(DEFAULT);
             }
             return false;

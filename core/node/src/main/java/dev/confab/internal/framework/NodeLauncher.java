@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,12 +58,12 @@ public final class NodeLauncher {
         this.source = source;
         this.application = application;
         this.log = log;
-        this.readyWithin = source.find("ready-within", Duration.class).orElse(null);
+        this.readyWithin = source.made("ready-within", () -> source.find("ready-within", Duration.class))
+                .orElse(null);
         this.errorRise = source.text(OptionTable.ERROR_RISE).orElse("");
         var unused = RequestCheck.parse(errorRise); // fails before the node starts
         this.client = ClientProperties.find(source);
-        this.hasFounders =
-                client.isEmpty() && source.find("founders", Integer.class).isPresent();
+        this.hasFounders = client.isEmpty() && hasFounders(source);
         this.node = client.isPresent() ? readClient(client.get()) : readNode();
         options.node(node);
         setApplicationLabel();
@@ -132,24 +133,37 @@ public final class NodeLauncher {
 
     /** The application counts as starting until it adds its bean container to the node. */
     public Confab start() {
-        if (client.isEmpty() && !hasFounders) { // the builder says what founders need
-            requireCluster();
+        return start(built -> (Confab) NodeAccess.CONFAB.get().startForBeans(built));
+    }
+
+    /** Starts it by that function. */
+    public Confab start(Function<ConfabOptions, Confab> starter) {
+        if (!namesCluster(source)) {
+            throw new IllegalArgumentException("confab.seeds, confab.discovery or confab.client.url must say where the"
+                    + " cluster is, but none is set. To be a cluster of one, set confab.single=true; to run without a"
+                    + " port and a disk, set confab.in-memory=true");
         }
         try {
-            return RequestCheck.configure((Confab) NodeAccess.CONFAB.get().startForBeans(options()), errorRise);
+            return RequestCheck.configure(starter.apply(options()), errorRise);
         } catch (PortInUseException e) {
             throw hasFounders ? e : NodePlace.explained(known(), e);
         }
     }
 
-    /** A missing variable must not give the application an empty cluster of its own, and so the defaults of its jar. */
-    private void requireCluster() {
-        if (!ClientProperties.hasOthers(source)
-                && !source.find("single", Boolean.class).orElse(false)) {
-            throw new IllegalArgumentException("confab.seeds, confab.discovery or confab.client.url must say where the"
-                    + " cluster is, but none is set. To be a cluster of one, set confab.single=true; to run without a"
-                    + " port and a disk, set confab.in-memory=true");
-        }
+    /**
+     * A missing variable must not give the application an empty cluster of its own, and so the defaults of its jar. What founders and a
+     * client lack is reported when their options are read.
+     */
+    public static boolean namesCluster(OptionSource source) {
+        return ClientProperties.hasOthers(source)
+                || ClientProperties.isMeant(source)
+                || hasFounders(source)
+                || source.flag("single", false);
+    }
+
+    private static boolean hasFounders(OptionSource source) {
+        return source.made("founders", () -> source.find("founders", Integer.class))
+                .isPresent();
     }
 
     /** Starts a node in memory with the values of a file or directory, which may be on the class path; with none for the empty text. */

@@ -1,5 +1,5 @@
 /**
- * What the integrations of Spring Boot and Quarkus share: starting the node of an application, and reporting on it. It names neither
+ * What Spring Boot, Quarkus and {@code Confab.startFromEnvironment} share: starting the node of an application, and reporting on it. It names neither
  * framework. Read {@link dev.confab.internal.framework.NodeLauncher} first.
  */
 @NullMarked

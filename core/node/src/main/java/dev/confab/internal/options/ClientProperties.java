@@ -51,8 +51,7 @@ public final class ClientProperties {
         }
         refuseMember(source, URL);
         List<URI> urls = urls(source, URL);
-        boolean isInsecure = source.made("insecure", () -> source.find("insecure", Boolean.class))
-                .orElse(false);
+        boolean isInsecure = source.flag("insecure", false);
         urls.forEach(url -> ClientChecks.requireProtected(url, isInsecure, source.spelling("insecure") + "=true"));
         String tokenFile = text(source, TOKEN_FILE)
                 .orElseThrow(() ->
@@ -66,10 +65,8 @@ public final class ClientProperties {
     /** Returns a client of the URLs in that option, still without a token. */
     public static ClientOptions of(OptionSource source, String urlOption, LayerOptions layers) {
         String urls = ApiUrl.join(urls(source, urlOption));
-        boolean reports =
-                source.made(REPORTS, () -> source.find(REPORTS, Boolean.class)).orElse(true);
-        boolean rollouts = source.made(ROLLOUTS, () -> source.find(ROLLOUTS, Boolean.class))
-                .orElse(false);
+        boolean reports = source.flag(REPORTS, true);
+        boolean rollouts = source.flag(ROLLOUTS, false);
         if (rollouts && !reports) {
             throw new IllegalArgumentException(source.spelling(ROLLOUTS) + " needs the client's reports, but "
                     + source.spelling(REPORTS) + " is false; on a laptop, set both to false");
@@ -118,6 +115,11 @@ public final class ClientProperties {
             throw new IllegalArgumentException(source.spelling(TOKEN_FILE) + " is set, but " + source.spelling(URL)
                     + " is not; set it to the URL of a node's HTTP API");
         }
+    }
+
+    /** Whether these options have a URL or a token of a client. */
+    public static boolean isMeant(OptionSource source) {
+        return isSet(source, URL) || text(source, TOKEN_FILE).isPresent();
     }
 
     /** Whether a node with these options looks for a cluster. Empty values do not count, as unset variables leave them. */

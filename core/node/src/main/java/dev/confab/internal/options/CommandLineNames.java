@@ -42,7 +42,7 @@ public final class CommandLineNames {
     private CommandLineNames() {}
 
     /** Takes a name in lower case and without separators, such as {@code confabjavaopts}. */
-    public static boolean contains(String folded) {
+    static boolean contains(String folded) {
         return FOLDED.matcher(folded).matches();
     }
 }

@@ -45,7 +45,7 @@ public interface OptionSource {
 
     private @Nullable Object value(String name, Class<?> type) {
         if (type == boolean.class) {
-            return made(name, () -> find(name, Boolean.class)).orElse(false);
+            return flag(name, false);
         }
         return made(name, () -> type == List.class ? findList(name) : find(name, type))
                 .orElse(null);
@@ -56,6 +56,11 @@ public interface OptionSource {
 
     default Optional<String> text(String name) {
         return find(name, String.class);
+    }
+
+    /** Returns the option's value, and names the option if that is neither true nor false. */
+    default boolean flag(String name, boolean byDefault) {
+        return made(name, () -> find(name, Boolean.class)).orElse(byDefault);
     }
 
     default String require(String name) {

@@ -1,5 +1,5 @@
 /**
- * The options of a node as properties, for Spring Boot and {@code confab node}. Where the properties come from stays out.
+ * The options of a node as properties, for all front ends, and how a program without a framework finds them.
  * Read {@link dev.confab.internal.options.OptionTable} first.
  */
 @NullMarked

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,6 +72,36 @@ final class OptionNamesTest {
                         "deployments",
                         "checkout.timeout"))
                 .noneMatch(name -> OptionNames.resemblesOption("confab." + name));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldTakeNoOptionForAMistypedVariable(OptionNames names) {
+        List<String> variables = OptionTable.ALL.stream()
+                .flatMap(option -> Stream.of(option.name(), option.name().replace("-", "")))
+                .map(OptionTexts::variable)
+                .toList();
+
+        assertThat(names.mistyped(variables)).isEmpty();
+        assertThat(names.mistyped(variables(
+                        "SEEDS_0 SEEDS_1_ UNSEAL_0_KEYS_1 TOKENS_0_NAME_CLAIM LABELS_ZONE LIMITS_NAMESPACE_KEYS"
+                                + " PORT PORT_7600_TCP PORT_7600_UDP_ADDR SERVICE_HOST SERVICE_PORT SERVICE_PORT_GOSSIP NODE_PORT"
+                                + " CONFIG URL URL_AUTHORITY TOKEN TOKEN_FILE TOKEN_COMMAND KEY_FILE TIMEOUT JAVA_OPTS"
+                                + " FILE NOT_RUNNING VERSION HOME CHECKOUT_TIMEOUT")))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldFindVariablesWithATypoOrCutShort(OptionNames names) {
+        List<String> variables = variables(
+                "DATA_DIR SEED SEED_0 BAKCUPS TLS_CERT CONFG CLIENT_REPORT UNSEAL_0_KEY LIMITS_NAMESPACE_KEY HTTP_API");
+
+        assertThat(names.mistyped(variables)).isEqualTo(variables);
+    }
+
+    private static List<String> variables(String names) {
+        return Stream.of(names.split(" ", -1)).map(name -> "CONFAB_" + name).toList();
     }
 
     @Test

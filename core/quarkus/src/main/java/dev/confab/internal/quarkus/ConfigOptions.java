@@ -1,6 +1,5 @@
 package dev.confab.internal.quarkus;
 
-import dev.confab.internal.options.CommandLineNames;
 import dev.confab.internal.options.OptionNames;
 import dev.confab.internal.options.OptionSource;
 import dev.confab.internal.options.OptionTable;
@@ -37,9 +36,6 @@ final class ConfigOptions implements OptionSource {
     private static final Pattern OPTION = Pattern.compile("(?i)confab[._].+");
     private static final Pattern MAP_ENTRY = Pattern.compile("(?i)confab[._](labels|limits)[._\\[].+");
 
-    /** Kubernetes sets these variables for each service whose name begins with "confab". */
-    private static final Pattern OF_A_SERVICE = Pattern.compile(".*(service(host|port.*)|port(\\d+(tcp|udp).*)?)");
-
     /** The names of the sources whose properties are variables, mounted files, or the entries of a store of secrets. */
     private static final Pattern VARIABLE_AND_SECRET_SOURCES = Pattern.compile(
             EnvConfigSource.NAME + "|FileSystemConfigSource|SecretLiteralData|KeyStoreConfigSource|vault");
@@ -61,14 +57,30 @@ final class ConfigOptions implements OptionSource {
         return spellings.values().stream()
                 .flatMap(NavigableSet::stream)
                 .filter(name -> !name.equals(NodeStarter.IN_TEST))
-                .filter(name -> isMeantAsOption(name, SecretKeys.doUnlocked(() -> sources.proceed(name))))
+                .filter(name -> isMeantAsOption(name, valueOf(name)))
                 .toList();
     }
 
+    /** The variables that have a value and resemble an option, but are none. */
+    List<String> mistypedVariables() {
+        return OptionNames.WITHOUT_DOTS.mistyped(spellings.values().stream()
+                .flatMap(NavigableSet::stream)
+                .filter(name -> OptionNames.isVariable(name) && hasValue(valueOf(name)))
+                .toList());
+    }
+
+    private @Nullable ConfigValue valueOf(String name) {
+        return SecretKeys.doUnlocked(() -> sources.proceed(name));
+    }
+
+    private static boolean hasValue(@Nullable ConfigValue value) {
+        return value != null
+                && (value.hasProblems()
+                        || !Objects.toString(value.getValue(), "").isEmpty());
+    }
+
     private static boolean isMeantAsOption(String name, @Nullable ConfigValue value) {
-        if (value == null
-                || (!value.hasProblems()
-                        && Objects.toString(value.getValue(), "").isEmpty())) {
+        if (value == null || !hasValue(value)) {
             return false;
         }
         String source = Objects.toString(value.getSourceName(), "");
@@ -87,8 +99,7 @@ final class ConfigOptions implements OptionSource {
                 .map(NavigableSet::first)
                 .filter(name -> !known.contains(loose(name.replaceAll("[\\[_.]\\d+", "")))
                         && !MAP_ENTRY.matcher(name).matches())
-                .filter(name -> !(name.startsWith("CONFAB_")
-                        && (OF_A_SERVICE.matcher(loose(name)).matches() || CommandLineNames.contains(loose(name)))))
+                .filter(name -> !(OptionNames.isVariable(name) && OptionNames.isOfAnotherProgram(name)))
                 .toList();
     }
 
@@ -162,7 +173,7 @@ final class ConfigOptions implements OptionSource {
         return Stream.concat(
                         Stream.of(spelling(name)),
                         spellings.getOrDefault(loose(spelling(name)), new TreeSet<>()).stream())
-                .flatMap(one -> Stream.ofNullable(SecretKeys.doUnlocked(() -> sources.proceed(one))))
+                .flatMap(one -> Stream.ofNullable(valueOf(one)))
                 .max(Comparator.comparingInt(ConfigValue::getSourceOrdinal)
                         .thenComparing(value -> value.getProfile() != null));
     }

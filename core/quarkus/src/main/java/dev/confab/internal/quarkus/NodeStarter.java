@@ -13,6 +13,7 @@ import io.quarkus.bootstrap.logging.InitialConfigurator;
 import io.quarkus.runtime.ApplicationLifecycleManager;
 import io.quarkus.runtime.configuration.ConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,14 +63,14 @@ public final class NodeStarter implements ConfigBuilder {
         if (!options.find("enabled", Boolean.class).orElse(true)) {
             return;
         } else if (options.text("namespace").isEmpty()) {
-            OptionNames.WITHOUT_DOTS.refuseMistypedNamespace(options.meantAsOptions());
+            OptionNames.WITHOUT_DOTS.refuseMistypedNamespace(checkedNames(sources, options));
             if (sources.text(IN_TEST).isEmpty() && !ApplicationLifecycleManager.isAppCDSGeneration()) {
                 LayerOptions.refuseClusterWithoutNamespace(options);
             }
             LOG.warn("no node starts without confab.namespace; set it, or set confab.enabled=false");
             return;
         }
-        OptionNames.WITHOUT_DOTS.requireKnown(options.meantAsOptions());
+        OptionNames.WITHOUT_DOTS.requireKnown(checkedNames(sources, options));
         options.unknown()
                 .forEach(name -> LOG.warn(
                         "{} is not an option of an application, and is ignored; see docs/reference/options.md", name));
@@ -84,12 +85,24 @@ public final class NodeStarter implements ConfigBuilder {
                 List.copyOf(BuildFindings.USES), isExact ? ExactValues::toExpression : UnaryOperator.identity());
     }
 
-    private static Application startNode(Sources sources, ConfigOptions options) {
-        LayerOptions layerOptions = LayerOptions.read(options, options.require("namespace"));
-        boolean isInMemory = options.find("in-memory", Boolean.class)
+    /** A test or a build must not depend on the variables of its shell. */
+    private static List<String> checkedNames(Sources sources, ConfigOptions options) {
+        List<String> names = new ArrayList<>(options.meantAsOptions());
+        if (!isInMemory(sources, options)) {
+            names.addAll(options.mistypedVariables());
+        }
+        return names;
+    }
+
+    private static boolean isInMemory(Sources sources, ConfigOptions options) {
+        return options.find("in-memory", Boolean.class)
                         .orElse(sources.text(IN_TEST).isPresent())
                 || ApplicationLifecycleManager.isAppCDSGeneration();
-        NodeLauncher launcher = isInMemory
+    }
+
+    private static Application startNode(Sources sources, ConfigOptions options) {
+        LayerOptions layerOptions = LayerOptions.read(options, options.require("namespace"));
+        NodeLauncher launcher = isInMemory(sources, options)
                 ? null
                 : new NodeLauncher(
                         options, sources.text("quarkus.application.name").orElse(""), LOG);

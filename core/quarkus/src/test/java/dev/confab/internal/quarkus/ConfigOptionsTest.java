@@ -95,6 +95,15 @@ final class ConfigOptionsTest {
     }
 
     @Test
+    void shouldFindTheVariablesThatAreMistypedAndHaveAValue() {
+        ConfigOptions options = options(
+                Map.of("confab.seed", "a:1"),
+                Map.of("CONFAB_DATA_DIR", "x", "CONFAB_BAKCUPS", "", "CONFAB_PORT", "x", "CONFAB_SEEDS_0", "x"));
+
+        assertThat(options.mistypedVariables()).containsExactly("CONFAB_DATA_DIR");
+    }
+
+    @Test
     void shouldTakeNoVariableOrEmptyValueForAnOptionOfAFile() {
         ConfigOptions options = options(
                 Map.of("confab.seed", "${SEED}", "confab.dataDir", "d", "confab.tls", "", "%dev.confab.other", "1"),

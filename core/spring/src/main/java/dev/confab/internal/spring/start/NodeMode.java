@@ -28,11 +28,10 @@ public enum NodeMode {
             return NONE;
         }
         BootVersion.require();
-        boolean isTest = TestContexts.isMarked(environment);
         if (isProcessingAheadOfTime()) {
-            return isTest ? IN_MEMORY : EMPTY;
+            return TestContexts.isMarked(environment) ? IN_MEMORY : EMPTY;
         }
-        boolean isInMemory = properties.bind("confab.in-memory", Boolean.class).orElse(isTest || isTraining());
+        boolean isInMemory = isInMemory(environment);
         if (isOnRefresh(DefaultLifecycleProcessor.CHECKPOINT_PROPERTY_NAME)) {
             checkCheckpoint(isInMemory);
         }
@@ -43,6 +42,14 @@ public enum NodeMode {
                 .bind("confab.client.url", Bindable.listOf(String.class))
                 .orElse(List.of());
         return urls.stream().allMatch(String::isBlank) ? REAL : CLIENT;
+    }
+
+    /** Whether a node of this application would be in memory, if it had one. */
+    static boolean isInMemory(ConfigurableEnvironment environment) {
+        return isProcessingAheadOfTime()
+                || Binder.get(environment)
+                        .bind("confab.in-memory", Boolean.class)
+                        .orElse(TestContexts.isMarked(environment) || isTraining());
     }
 
     boolean reachesCluster() {

@@ -22,6 +22,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -55,7 +56,7 @@ final class UnreadOptions {
         SYSTEM_PROPERTY,
         /** Fails no start: its name is that of a file, such as {@code confab.client.token}. */
         SECRET,
-        /** Variables, and stored values, which a child context has from its parent. */
+        /** Variables, which are checked by their own names, and stored values, which a child context has from its parent. */
         IGNORED;
 
         static Kind of(ConfigurationPropertySource source) {
@@ -78,13 +79,11 @@ final class UnreadOptions {
     private UnreadOptions() {}
 
     /** Throws an {@link IllegalArgumentException} if a name is no option; see {@link OptionNames}. */
-    static void refuseUnknown(Environment environment, NodeMode mode) {
+    static void refuseUnknown(ConfigurableEnvironment environment, NodeMode mode) {
         Map<ConfigurationPropertyName, Object> values = new LinkedHashMap<>();
         given(environment, Kind.SYSTEM_PROPERTY)
                 .forEach(property -> values.putIfAbsent(property.getName(), property.getValue()));
-        List<String> names = values.entrySet().stream()
-                .filter(entry -> !entry.getValue().toString().isEmpty())
-                .map(entry -> entry.getKey().toString())
+        List<String> names = Stream.concat(namesWithValue(values), mistypedVariables(environment).stream())
                 .toList();
         if (mode != NodeMode.NONE) {
             OptionNames.WITH_DOTS.requireKnown(names);
@@ -92,6 +91,24 @@ final class UnreadOptions {
                 && Binder.get(environment).bind("confab.enabled", Boolean.class).orElse(true)) {
             OptionNames.WITH_DOTS.refuseMistypedNamespace(names);
         }
+    }
+
+    /** None with a node in memory: a test or a build must not depend on the variables of its shell. */
+    private static List<String> mistypedVariables(ConfigurableEnvironment environment) {
+        List<String> mistyped = OptionNames.WITH_DOTS.mistyped(environment.getPropertySources().stream()
+                .filter(SystemEnvironmentPropertySource.class::isInstance)
+                .map(SystemEnvironmentPropertySource.class::cast)
+                .flatMap(source -> namesWithValue(source.getSource()))
+                .filter(name -> OptionNames.isVariable(name) || name.startsWith(OptionTable.PREFIX))
+                .sorted()
+                .toList());
+        return mistyped.isEmpty() || NodeMode.isInMemory(environment) ? List.of() : mistyped;
+    }
+
+    private static Stream<String> namesWithValue(Map<?, Object> values) {
+        return values.entrySet().stream()
+                .filter(entry -> !Objects.toString(entry.getValue(), "").isEmpty())
+                .map(entry -> entry.getKey().toString());
     }
 
     /**
