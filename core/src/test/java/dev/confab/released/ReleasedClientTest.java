@@ -35,7 +35,7 @@ final class ReleasedClientTest {
     private final String address = FreePorts.address();
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.8.0", "0.9.0", "0.10.0", "1.0.0"})
+    @ValueSource(strings = {"0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0"})
     void shouldStartFromTheCopyOfAReleasedVersion(String release) throws IOException {
         // given
         unpack(release);
@@ -58,7 +58,7 @@ final class ReleasedClientTest {
 
     /** Without the note, the client would not know that its URL has changed, and would keep the copy. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.9.0", "0.10.0", "1.0.0"})
+    @ValueSource(strings = {"0.9.0", "0.10.0", "1.0.0", "1.1.0"})
     void shouldReplaceTheCopyOfAReleasedVersionIfANewUrlLeadsToAnotherCluster(String release) throws IOException {
         // given
         unpack(release);
@@ -76,7 +76,7 @@ final class ReleasedClientTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.9.0", "0.10.0", "1.0.0"})
+    @ValueSource(strings = {"0.9.0", "0.10.0", "1.0.0", "1.1.0"})
     void shouldNotTakeTheCandidateWithWhichAReleasedVersionCrashed(String release) throws IOException {
         // given
         unpack(release);

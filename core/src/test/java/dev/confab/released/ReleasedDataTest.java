@@ -20,8 +20,9 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** What released versions wrote opens whole in this build. */
 final class ReleasedDataTest {
 
-    private static final List<String> RELEASES =
-            List.of("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0");
+    private static final List<String> RELEASES = List.of(
+            "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0",
+            "1.1.0");
 
     @TempDir
     private Path home;

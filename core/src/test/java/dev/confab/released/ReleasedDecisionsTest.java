@@ -30,7 +30,8 @@ final class ReleasedDecisionsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"
+                "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0",
+                "1.1.0"
             })
     void shouldDecideLikeAReleasedVersion(String release) throws IOException {
         Path file = new ReleasedFiles(release).copy("decisions.gz", home);

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** This build's history shows a schedule that a release dropped. */
 @ParameterizedClass
-@ValueSource(strings = {"0.10.0", "1.0.0"})
+@ValueSource(strings = {"0.10.0", "1.0.0", "1.1.0"})
 @Tag("slow")
 final class ReleasedDropTest {
 

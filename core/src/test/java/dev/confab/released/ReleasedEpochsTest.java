@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * of them. The counter of a new epoch is up to this build.
  */
 @ParameterizedClass
-@ValueSource(strings = "1.0.0")
+@ValueSource(strings = {"1.0.0", "1.1.0"})
 @Tag("slow")
 final class ReleasedEpochsTest {
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** This build reads the lists, the order of keys and the history with a hole that a release wrote. */
 @ParameterizedClass
-@ValueSource(strings = {"0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"})
+@ValueSource(strings = {"0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0"})
 @Tag("slow")
 final class ReleasedListsTest {
 

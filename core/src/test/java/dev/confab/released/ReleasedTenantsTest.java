@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The quotas, exact reads and rollouts that a pod of a released version left when it closed hold in this build. */
 @ParameterizedClass
-@ValueSource(strings = {"0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"})
+@ValueSource(strings = {"0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0"})
 @Tag("slow")
 final class ReleasedTenantsTest {
 

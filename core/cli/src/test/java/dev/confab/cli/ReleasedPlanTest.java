@@ -32,7 +32,7 @@ final class ReleasedPlanTest {
     private Path home;
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"})
+    @ValueSource(strings = {"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0"})
     void shouldApplyThePlanOfAReleasedVersion(String release) throws IOException {
         // given
         unpack(release + "/access.zip");
@@ -52,7 +52,7 @@ final class ReleasedPlanTest {
 
     /** Both follow from the notes on rollouts that the release stored. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0"})
+    @ValueSource(strings = {"0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "1.0.0", "1.1.0"})
     void shouldRefuseAnAbortedValueAndAbortARevertedRollout(String release) throws IOException {
         // given
         unpack(release + "/tenants.zip");
