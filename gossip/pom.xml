@@ -133,7 +133,7 @@
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
-            <!-- All of Commons IO would take confab-client beyond 10 MB, and an application may have an older version. -->
+            <!-- All of Commons IO would add much to confab-client, and an application may have an older version. -->
             <id>commons-io-inside</id>
             <goals>
               <goal>shade</goal>

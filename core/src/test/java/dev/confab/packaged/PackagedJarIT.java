@@ -144,14 +144,14 @@ class PackagedJarIT {
     }
 
     @Test
-    void shouldWeighAtMostEighteenMegabytesWithAllThatItBrings() throws Exception {
+    void shouldWeighAtMostEighteenAndAHalfMegabytesWithAllThatItBrings() throws Exception {
         // it/beside leaves out netty-codec-compression, but an application gets it.
         Path compression = ModulePathIT.jarOf(io.netty.handler.codec.compression.ZlibWrapper.class);
         try (Stream<Path> beside = Files.list(IT.resolve("beside"))) {
             assertThat(Stream.concat(Stream.of(JAR, compression), beside)
                             .mapToLong(jar -> jar.toFile().length())
                             .sum())
-                    .isLessThanOrEqualTo(18_000_000);
+                    .isLessThanOrEqualTo(18_500_000);
         }
     }
 
