@@ -25,10 +25,10 @@ import java.util.stream.Stream;
 public record Release(String name, String classPath) {
 
     /** The only released version that can share a cluster with this build. */
-    private static final String PREVIOUS_VERSION = "1.0.0";
+    private static final String PREVIOUS_VERSION = "1.1.0";
 
     /** Names the folder of its jars; {@code .ci/earlier-releases} has the same. */
-    private static final String PREVIOUS_COMMIT = "f7c9cc211";
+    private static final String PREVIOUS_COMMIT = "e16b3fc15";
 
     private static final List<Class<?>> ONE_OF_EACH_MODULE =
             List.of(Discovery.class, Limit.class, Ledger.class, Confab.class, HttpFrontEnds.class, Live.class);
