@@ -753,7 +753,7 @@ paths:
       operationId: addClientToken
       summary: Makes a token that reads an application's layers, and grants those layers that the caller administers. Needs ADMIN.
       parameters: [{name: layer, in: query, schema: {type: array, items: {type: string}}, description: The layers that the application adds.},
-                   {name: for, in: query, schema: {type: string}, description: 'When it expires, such as 90d. Nodes of 1.0.0 refuse such a token.'},
+                   {name: for, in: query, schema: {type: string}, description: 'When it expires, such as 90d.'},
                    {$ref: '#/components/parameters/force'}, {$ref: '#/components/parameters/because'},
                    {$ref: '#/components/parameters/as'}]
       responses:

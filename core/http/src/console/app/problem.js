@@ -24,12 +24,6 @@ const LIMITS = {
     PENDING: ['The cluster', 'temporary values and scheduled changes', 'Cancel some under Pending, or save now and for good.'],
 };
 
-/** Only this text tells that a node of 1.0.0 has refused codes: ReleasedText.FORCE_WITHOUT_CODES. */
-const FORCE_WITHOUT_CODES = 'force must be true or false';
-
-const TOO_OLD_FOR_CODES =
-    'This node is too old to overrule single refusals, so nothing is forced. Correct the change, or ask the cluster’s operators to upgrade the node.';
-
 const DAY_MILLIS = 86_400_000;
 
 /** @param {Api['Problem']} refusal */
@@ -53,7 +47,7 @@ const WORDS = {
         right && !principal?.startsWith('token:')
             ? `${principal} needs ${right} on ${namespace === '*' ? 'everything' : namespace}; ask an administrator.`
             : detail,
-    'bad-request': ({ detail }) => (detail.startsWith(FORCE_WITHOUT_CODES) ? TOO_OLD_FOR_CODES : reworded(detail)),
+    'bad-request': ({ detail }) => reworded(detail),
     'breaking-write': ({ detail }) => forConsole(detail),
     conflict: changedMeanwhile,
     'precondition-failed': changedMeanwhile,

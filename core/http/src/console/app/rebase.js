@@ -58,9 +58,8 @@ export async function rebaseDraft() {
  * @param {string} namespaceName @param {string} base @param {number} now @returns {Promise<Past | undefined>}
  */
 async function readPast(namespaceName, base, now) {
-    // A node of 1.0.0 refuses the parameter.
     const then = await send('Head', 'head', { query: { at: base } }).catch((error) =>
-        Problem.is(error, 'other-epoch', 'bad-request') ? undefined : Promise.reject(error),
+        Problem.is(error, 'other-epoch') ? undefined : Promise.reject(error),
     );
     if (!then) {
         return undefined;

@@ -263,7 +263,7 @@ describe('required approvals', { timeout: 600_000 }, () => {
         assert.match((await cluster.api(`GET history/${namespace}`)).commits[0].reason, /It is meant \(forced\)$/);
     });
 
-    test('says that nothing was written if a node of 1.0.0 got no further than its removal', async () => {
+    test('says that nothing was written if a proposal was only removed as approved', async () => {
         const { alice } = people;
         const namespace = 'prod/acme/billing';
         const { id } = await propose(namespace);

@@ -277,19 +277,6 @@ describe('drafts', { timeout: 900_000 }, () => {
         assert.deepEqual(sentForces(), ['flag-type', 'flag-type,parent-rule']);
     });
 
-    test('forces nothing on a node that refuses codes', async () => {
-        await store('old', { 'flags.login': 'true' });
-        await editText('old', (text) => text.replace('true', 'flase'));
-        const json = { type: 'urn:confab:problem:bad-request', detail: 'force must be true or false, was "flag-type"' };
-        await bob.page.route(/force=flag-type/, (route) => route.fulfill({ status: 400, json }));
-
-        await bob.page.getByLabel('Force it').check();
-
-        await bob.sees('too old to overrule single refusals');
-        assert.ok(await bob.control('Save').isDisabled());
-        assert.deepEqual(sentForces(), ['flag-type']);
-    });
-
     test('forces an approval by the codes of its proposal alone', async () => {
         await store('coded/app', { 'flags.login': 'true', size: '1' });
         await editText('coded/app', (text) => text.replace('true', 'flase').replace('size=1', 'size=big'));

@@ -219,7 +219,7 @@ final class OffboardingTest {
         done(ida, "put used/one/web size 1");
         Ended used = done(ida, "client add used/one/web --for 3d");
         Ended idle = done(root, "client add used/one/web");
-        assertThat(used.err()).contains("1.0.0 refuse");
+        assertThat(used.err()).contains("it expires at ");
         ClientOptions options =
                 ClientOptions.of(url, "used/one/web").tokenFile(Files.writeString(home.resolve("web"), used.out()));
 

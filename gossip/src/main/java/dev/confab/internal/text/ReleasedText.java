@@ -30,11 +30,6 @@ public enum ReleasedText {
     /** The start of the HTTP API's refusal of an unknown parameter. */
     UNKNOWN_PARAMETER("expected the parameters "),
 
-    /** The start of the refusal of codes in {@code force} by a node of 1.0.0. */
-    FORCE_WITHOUT_CODES("force must be true or false"),
-
-    /** The start of the refusal of a plan that ends an emergency step, by a node of 1.0.0. */
-    PATCH_WITHOUT_STEPS("expected the members values, rules, order, found \"endedSteps\""),
     /** The start of the subject of a refusal by a quota, which travels as one by a limit. */
     QUOTA("the quota of "),
 

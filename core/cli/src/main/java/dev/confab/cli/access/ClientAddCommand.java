@@ -38,7 +38,7 @@ final class ClientAddCommand extends PermissionCommand {
             names = "--for",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Expire after this time, such as 90d. Nodes of 1.0.0 refuse such a token.")
+            description = "Expire after this time, such as 90d.")
     private @Nullable Duration life;
 
     @Mixin
@@ -53,7 +53,7 @@ final class ClientAddCommand extends PermissionCommand {
         Stream<String> notes = Stream.of(
                         added.granted().stream().map(read -> "granted " + read),
                         Stream.of("added the token " + added.id() + " for " + namespace + "; it cannot be shown again"),
-                        added.expires().stream().map(end -> "it expires at " + end + ", and nodes of 1.0.0 refuse it"))
+                        added.expires().stream().map(end -> "it expires at " + end))
                 .flatMap(lines -> lines);
         return Report.done(added.token() + "\n", Json.object("token", added.token(), "id", added.id()))
                 .with(

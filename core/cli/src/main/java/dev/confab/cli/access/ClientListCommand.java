@@ -1,6 +1,5 @@
 package dev.confab.cli.access;
 
-import dev.confab.cli.NodeTooOldException;
 import dev.confab.cli.Report;
 import dev.confab.cli.Table;
 import dev.confab.cli.client.ApiRequest;
@@ -58,10 +57,10 @@ final class ClientListCommand extends PermissionCommand {
         ApiRequest request = ApiRequest.get("client-tokens").withText("in", prefix);
         try {
             return cluster.send(request.with("instances", true), ClientTokenList.class);
-        } catch (Problem | NodeTooOldException e) {
+        } catch (Problem e) {
             return new ClientTokenList(
                     cluster.send(request, ClientTokenList.class).tokens(),
-                    List.of("the node is too " + (e instanceof Problem ? "busy" : "old") + " to name the instances"));
+                    List.of("the node is too busy to name the instances"));
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.confab.cli.client;
 
-import dev.confab.cli.NodeTooOldException;
 import dev.confab.cli.RefusedException;
 import dev.confab.internal.api.ApiLimits;
 import dev.confab.internal.api.message.Problem;
@@ -95,12 +94,8 @@ public final class HttpEndpoint implements Endpoint {
     private Response requireAnswer(ApiRequest request, Response response) {
         if (response.status() == 503) {
             throw problemOf(response);
-        } else if (response.status() == 400
-                && ReleasedText.FORCE_WITHOUT_CODES.begins(problemOf(response).detail())) {
-            throw new NodeTooOldException("nothing was written: the node at " + url
-                    + " is too old for --force with codes; upgrade it, or overrule all refusals with a bare --force");
         } else if (isUnknownRequest(response)) {
-            throw new NodeTooOldException(
+            throw new RefusedException(
                     "the node at " + url + " is too old for this command: it does not know " + request
                             + " or one of its parameters; upgrade it to the release of this command, or check the path of the URL");
         }
@@ -111,9 +106,7 @@ public final class HttpEndpoint implements Endpoint {
     private static boolean isUnknownRequest(Response response) {
         return switch (response.status()) {
             case 400 ->
-                ReleasedText.UNKNOWN_PARAMETER.begins(problemOf(response).detail())
-                        || ReleasedText.PATCH_WITHOUT_STEPS.begins(
-                                problemOf(response).detail());
+                ReleasedText.UNKNOWN_PARAMETER.begins(problemOf(response).detail());
             case 404 -> ReleasedText.UNKNOWN_ROUTE.begins(problemOf(response).detail());
             default -> response.status() == 405;
         };

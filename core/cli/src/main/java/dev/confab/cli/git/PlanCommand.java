@@ -5,7 +5,6 @@ import dev.confab.cli.Diff;
 import dev.confab.cli.DiffContext;
 import dev.confab.cli.ExitCode;
 import dev.confab.cli.Failure;
-import dev.confab.cli.NodeTooOldException;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.WarningFilter;
@@ -137,7 +136,7 @@ public final class PlanCommand extends ClusterCommand {
                 isPruning,
                 force.get().covers(Code.EMERGENCY_STEP));
         for (int attempt = 1; ; attempt++) {
-            PlanView view = plan(cluster, body);
+            PlanView view = new Planner(body, cluster).plan();
             List<Finding> ofFiles = fileRefusals.ofPlan(files, view.plan());
             if (!view.refusals().isEmpty()) {
                 throw refusal(cluster, view, FileRefusals.lines(view.refusals(), ofFiles));
@@ -157,15 +156,6 @@ public final class PlanCommand extends ClusterCommand {
                     throw e;
                 }
             }
-        }
-    }
-
-    /** A node of 1.0.0 does not name its emergency steps, but keeps them in a plan of its own. */
-    private static PlanView plan(ClusterClient cluster, PlanBody body) {
-        try {
-            return new Planner(body, cluster).plan();
-        } catch (NodeTooOldException e) {
-            return cluster.send(ApiRequest.of("POST", "plans").withBody(body), PlanView.class);
         }
     }
 

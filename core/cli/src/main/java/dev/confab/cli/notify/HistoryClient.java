@@ -1,6 +1,5 @@
 package dev.confab.cli.notify;
 
-import dev.confab.cli.NodeTooOldException;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.internal.api.message.BrowseMessages.ActivityView;
@@ -22,7 +21,6 @@ final class HistoryClient {
     private static final Duration WAIT = Duration.ofSeconds(20);
 
     private ClusterClient cluster;
-    private boolean knowsSince = true;
 
     HistoryClient(ClusterClient cluster) {
         this.cluster = cluster;
@@ -30,7 +28,6 @@ final class HistoryClient {
 
     void findLiveNode() {
         cluster = cluster.orLiveNode();
-        knowsSince = true;
     }
 
     /** Fails without a leader, so a node that was left behind by a recovery cannot pass for a restored one. */
@@ -64,22 +61,13 @@ final class HistoryClient {
                 : Optional.of(Token.parse(activity.position()).revision());
     }
 
-    /**
-     * Without {@code in}, which can neither name the proposals too, nor find the commits that a busy namespace has dropped. A node of 1.0.0
-     * lacks {@code since}, and also gives older commits.
-     */
+    /** Without {@code in}, which can neither name the proposals too, nor find the commits that a busy namespace has dropped. */
     AuditView page(long since, long upTo, long commits) {
         ApiRequest request = ApiRequest.get("history")
+                .with("since", since)
                 .with("upTo", upTo)
                 .with("last", commits)
                 .with("pageBytes", ClusterClient.PAGE_BYTES);
-        if (knowsSince) {
-            try {
-                return cluster.send(request.with("since", since), AuditView.class);
-            } catch (NodeTooOldException e) {
-                knowsSince = false;
-            }
-        }
         return cluster.send(request, AuditView.class);
     }
 }

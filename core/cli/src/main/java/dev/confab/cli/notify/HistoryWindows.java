@@ -28,7 +28,7 @@ final class HistoryWindows {
     private final Pages pages;
     private int historyWaits;
 
-    /** A page has the newest commits up to a revision. It may also have some that are not after {@code since}. */
+    /** A page has the newest commits after {@code since}, up to a revision. */
     interface Pages {
         AuditView read(long since, long upTo, long commits);
     }
@@ -86,9 +86,7 @@ final class HistoryWindows {
         long end = upTo;
         for (long next = upTo; next > since; ) {
             AuditView page = pages.read(since, next, Math.min(PAGE_COMMITS, next - since));
-            page.commits().stream()
-                    .filter(commit -> commit.revision() > since)
-                    .forEach(commit -> entries.addFirst(entry.apply(commit)));
+            page.commits().forEach(commit -> entries.addFirst(entry.apply(commit)));
             holes.addAll(page.holes());
             page.newestDropped().ifPresent(dropped -> holes.add(new Hole(0, dropped)));
             long lastGone = lastGone(page);

@@ -1,6 +1,5 @@
 package dev.confab.cli.types;
 
-import dev.confab.cli.NodeTooOldException;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.client.ClusterClient.Outgoing;
@@ -83,14 +82,10 @@ public final class ImportWithRules {
         this.after = comments.map(CommentRules::schemas).orElse(typed);
     }
 
-    /** The open steps of that namespace. A node of 1.0.0 cannot tell, and guards no import either. */
+    /** The open steps of that namespace. */
     public static OpenSteps openSteps(ClusterClient cluster, String namespace) {
-        try {
-            return cluster.openSteps(new StepsBody(List.of(namespace), Optional.empty()))
-                    .getOrDefault(namespace, OpenSteps.NONE);
-        } catch (NodeTooOldException e) {
-            return new OpenSteps(List.of(), Optional.of("this node is too old to name its emergency steps"));
-        }
+        return cluster.openSteps(new StepsBody(List.of(namespace), Optional.empty()))
+                .getOrDefault(namespace, OpenSteps.NONE);
     }
 
     private GuardedFile guard(Map<String, String> file, Force force) {

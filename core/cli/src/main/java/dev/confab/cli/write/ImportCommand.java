@@ -1,7 +1,6 @@
 package dev.confab.cli.write;
 
 import dev.confab.cli.Diff;
-import dev.confab.cli.NodeTooOldException;
 import dev.confab.cli.RefusedException;
 import dev.confab.cli.Report;
 import dev.confab.cli.TextInput;
@@ -14,7 +13,6 @@ import dev.confab.cli.types.ImportWithRules.Kept;
 import dev.confab.cli.types.ImportedFile;
 import dev.confab.format.ConfigFormat;
 import dev.confab.internal.api.message.HistoryMessages.DifferenceView;
-import dev.confab.internal.api.message.PlanMessages.StepsBody;
 import dev.confab.internal.api.message.Problem;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.ImportBody;
@@ -30,7 +28,6 @@ import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -100,20 +97,7 @@ public final class ImportCommand extends NamespaceWriteCommand {
             return importWithRules(cluster, imported).with("", dropped);
         }
         imported.warnOfLostTypes(cluster, namespace);
-        warnIfUnguarded(cluster);
         return importValues(cluster, values).with("", dropped);
-    }
-
-    private void warnIfUnguarded(ClusterClient cluster) {
-        try {
-            if (cluster.member().isEmpty()) {
-                cluster.openSteps(new StepsBody(List.of(), Optional.empty()));
-            }
-        } catch (NodeTooOldException e) {
-            program()
-                    .warn(
-                            "this node is too old to keep an import from undoing a rollback or a flag off; use another node, or confab plan");
-        }
     }
 
     /** Sealing gives a new text each time, so the node could not recognize a value that a step took away. */

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.Test;
 final class HistoryWindowsTest {
 
     @Test
-    void shouldReadFromANodeThatLacksSinceAndNamesNoRollout() {
+    void shouldReportTheEndOfARolloutThatTheNodeDoesNotName() {
         HistoryWindows history =
-                new HistoryWindows((since, upTo, commits) -> page(2, 7, List.of(), Beginning.FOUNDING));
+                new HistoryWindows((since, upTo, commits) -> page(6, 7, List.of(), Beginning.FOUNDING));
         Position position = Position.of("shop", "prod", Token.NOWHERE);
         Scope scope = new Scope("prod", "proposals", false);
 

@@ -73,7 +73,7 @@ public final class ClosedVoters {
     /**
      * Tells the other voters that this node is closing, if it is a member of the group and no seed.
      *
-     * @return a future that completes when they know, or have not answered in time. A node of 1.0.0 refuses the notice, and removes nobody
+     * @return a future that completes when they know, or have not answered in time
      */
     public CompletableFuture<?> announce() {
         Voters voters = voters();

@@ -130,17 +130,12 @@ final class BackupRetentionTest {
         }
     }
 
-    /** Half of the phases have a leader of 1.0.0, which deletes the oldest. */
     @SeededTest(20)
     void shouldKeepTenWithTheNewestAndTheSparedWhateverTheClocksSay(long seed) {
         Random random = new Random(seed);
         for (int phase = 0; phase < 30; phase++) {
             sometimesRestore(random);
-            boolean isReleased = random.nextBoolean();
             for (int left = random.nextInt(20); left > 0; left--) {
-                if (isReleased && kept.size() == BACKUPS_MAX) {
-                    kept.remove(BACKUPS_MAX - (kept.get(BACKUPS_MAX - 1).equals(spared) ? 2 : 1));
-                }
                 StoredBackup newest = write(Instant.ofEpochSecond(random.nextLong(1L << random.nextInt(1, 36))));
 
                 assertThat(kept).hasSize(Math.min(all.size(), BACKUPS_MAX)).startsWith(newest);

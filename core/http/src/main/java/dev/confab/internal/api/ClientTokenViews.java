@@ -12,7 +12,6 @@ import dev.confab.internal.text.NameList;
 import dev.confab.internal.usage.Clients;
 import dev.confab.internal.usage.KnownClient;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +60,7 @@ final class ClientTokenViews {
                         .map(token -> view(
                                 call, token, isAsking ? instances.getOrDefault(TokenKey.of(token), List.of()) : null))
                         .toList(),
-                unchecked(call, tokens, clients, instances));
+                unchecked(call, clients));
     }
 
     private static ClientTokenView view(Call call, ExactRead token, @Nullable List<String> instances) {
@@ -76,22 +75,11 @@ final class ClientTokenViews {
                 Optional.ofNullable(instances));
     }
 
-    private static List<String> unchecked(
-            Call call, List<ExactRead> tokens, Clients clients, Map<TokenKey, List<String>> instances) {
-        List<String> notes = new ArrayList<>();
-        List<String> withoutId = tokens.stream()
-                .map(ClientTokenCaller::nameOf)
-                .distinct()
-                .flatMap(principal -> instances.getOrDefault(new TokenKey(principal, ""), List.of()).stream())
-                .toList();
-        if (!withoutId.isEmpty()) {
-            notes.add("the serving nodes of these clients are too old to name their tokens: " + NameList.of(withoutId));
-        }
-        if (!clients.silentNodes().isEmpty()) {
-            notes.add("some nodes did not name their clients"
-                    + (call.mayRead(Grant.EVERYTHING) ? ": " + NameList.of(clients.silentNodes()) : ""));
-        }
-        return notes;
+    private static List<String> unchecked(Call call, Clients clients) {
+        return clients.silentNodes().isEmpty()
+                ? List.of()
+                : List.of("some nodes did not name their clients"
+                        + (call.mayRead(Grant.EVERYTHING) ? ": " + NameList.of(clients.silentNodes()) : ""));
     }
 
     /** One warning for each token of those clients that expires soon, or has expired. */

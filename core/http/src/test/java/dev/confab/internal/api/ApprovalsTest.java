@@ -292,21 +292,6 @@ final class ApprovalsTest {
         assertThat(lastCommit(home()).text("reason")).isEqualTo("Approved");
     }
 
-    /** A console of 1.0.0 claims, and then writes itself if the proposal's namespace is unchanged. */
-    @Test
-    void shouldStopTheWriteOfAConsoleThatHasClaimedItBefore() {
-        propose(dev, A_IS_2, tomorrow());
-        String claimed = writer.send("PUT keys/" + home() + "/proposal-" + id + "-claim?expiresAfter=1h x")
-                .json()
-                .text("position");
-
-        approve(bob, "").is("200");
-
-        writer.send("POST transactions {'changes':[{'namespace':'" + target + "','key':'a','value':'2'}],"
-                        + "'conditions':[{'namespace':'" + home() + "','unchangedSince':'" + claimed + "'}]}")
-                .is("409 conflict");
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"{}", ROLLOUT, "rollback"})
     void shouldWriteNothingOnceItIsWithdrawn(String kind) {

@@ -87,7 +87,7 @@ public record Force(boolean isAll, Set<Code> codes) {
         return new Force(isAll, codes.stream().filter(each -> each != code).collect(Collectors.toSet()));
     }
 
-    /** Without the codes that only the sender of a request judges. So a node of 1.0.0, which refuses codes, gets none needlessly. */
+    /** Without the codes that only the sender of a request judges. A node would mark the reason as forced for them. */
     public Force forNode() {
         return new Force(isAll, codes.stream().filter(Code::isOfNode).collect(Collectors.toSet()));
     }

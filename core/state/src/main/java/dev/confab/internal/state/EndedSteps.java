@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The marks of the emergency steps that a file has ended. A mark is the step's revision, and for a part of it a digest of that part's key.
  *
- * <p>They are stored as the order of a namespace below the file's, which has no keys. Voters of 1.0.0 let a writer assign that, make a commit
+ * <p>They are stored as the order of a namespace below the file's, which has no keys. Voters let a writer assign that, make a commit
  * for it alone, and neither abort a rollout nor end an expiry for it. Pure.
  */
 public final class EndedSteps {

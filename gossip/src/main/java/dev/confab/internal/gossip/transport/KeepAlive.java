@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * partition would wait up to two minutes before it tries again. Counts ticks rather than time: a node that was stopped itself
  * must not blame its peers. Confined to the transport thread.
  *
- * <p>Any byte is a sign of life, so a connection with requests and replies needs no keep-alive frames. Peers of 1.0.0 use the same
+ * <p>Any byte is a sign of life, so a connection with requests and replies needs no keep-alive frames. Peers of the previous release use the same
  * timeouts, so pings and pongs must not become rarer.
  */
 abstract sealed class KeepAlive extends ChannelDuplexHandler {

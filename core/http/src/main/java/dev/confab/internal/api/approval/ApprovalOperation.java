@@ -19,8 +19,7 @@ import java.util.UUID;
  *
  * <p>It is written at most once. A schedule or rollout changes no value, so conditions on the targets would let two approvers through.
  * Each approval therefore first changes the claim, then looks for an earlier write, and writes only if the claim's namespace is still
- * unchanged. An earlier attempt is either found or fails its condition, and an abandoned one blocks nobody. A console of 1.0.0 does the
- * same. A node of 1.0.0 removes the proposal instead, which changes that namespace too.
+ * unchanged. An earlier attempt is either found or fails its condition, and an abandoned one blocks nobody.
  */
 public final class ApprovalOperation {
     /** How often the write is tried while others change its namespaces or their proposals. */

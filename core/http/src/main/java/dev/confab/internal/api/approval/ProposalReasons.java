@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Writes and reads the reasons of the commits that decide on a proposal. Nodes and consoles of 1.0.0 read them too. Anybody can give any
+ * Writes and reads the reasons of the commits that decide on a proposal. Other releases read them too. Anybody can give any
  * reason, so the caller must know that its author had the right to cause what it says. Pure.
  */
 final class ProposalReasons {

@@ -55,7 +55,7 @@ public interface BrowseMessages {
 
     record DescriptionBody(String text) {}
 
-    /** The different lists of layers that running applications have, and how many nodes are silent. The command line of 1.0.0 requires {@code older}, which is 0. */
+    /** The different lists of layers that running applications have, and how many nodes are silent. The command line of 1.1.0 requires {@code older}, which is 0. */
     record LayerListsView(List<LayerListView> lists, long silent, long older) {}
 
     /** Added layers that the caller may not read are left out, and counted. */

@@ -36,15 +36,12 @@ public final class ClientTokens {
 
     /**
      * The prefix lets scanners find a leaked token. It has no dots, so it is never taken for a JWT. One that expires has its expiry, in epoch
-     * seconds, as a suffix, which 1.0.0 refuses.
+     * seconds, as a suffix.
      */
     public static final Pattern TOKEN =
             Pattern.compile(PREFIX + "([\\w-]+)_[0-9a-f]{" + 2 * SECRET_BYTES + "}(?:_(\\d{10}))?");
 
-    /**
-     * With the end after it, this replaces the last 24 digits of the hash. So each node knows the end of a token that it has never seen, and 1.0.0
-     * still lists and removes it.
-     */
+    /** With the end after it, this replaces the last 24 digits of the hash. So each node knows the end of a token that it has never seen. */
     private static final String END_MARK = "eeeeeeeeeeeeee";
 
     private static final int END_DIGITS = 10;
