@@ -82,6 +82,7 @@ public final class Layers {
                             "emergency",
                             "findings",
                             "format",
+                            "gossip.transport",
                             "http",
                             "json",
                             "layers",

@@ -1,6 +1,7 @@
 package dev.confab.cli;
 
 import dev.confab.gossip.wire.Address;
+import dev.confab.internal.gossip.transport.Loopback;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -16,18 +17,37 @@ public final class ListenAddress {
 
     /**
      * Returns the address from which this machine would send to the first seed that has a route, and a free port. The name of a stopped
-     * container or pod does not resolve.
+     * container or pod does not resolve. A name that leads to loopback comes last: Debian resolves a machine's own name to 127.0.1.1,
+     * and nodes on other machines could not connect back.
      *
      * @throws IllegalArgumentException if no seed has a route
      */
     static String towards(List<String> seeds) {
+        return towards(seeds, ListenAddress::towards);
+    }
+
+    /** Finds the address from which this machine would send to a seed. */
+    interface Routes {
+        String towards(Address seed) throws IOException;
+    }
+
+    static String towards(List<String> seeds, Routes routes) {
         List<String> failures = new ArrayList<>();
+        List<String> local = new ArrayList<>();
         for (String seed : seeds) {
             try {
-                return towards(Address.parse(seed.substring(seed.indexOf('=') + 1)));
+                Address address = Address.parse(seed.substring(seed.indexOf('=') + 1));
+                String own = routes.towards(address);
+                if (Loopback.includes(address) || !isLoopback(own)) {
+                    return own;
+                }
+                local.add(own);
             } catch (IOException e) {
                 failures.add(seed + " (" + e.getMessage() + ")");
             }
+        }
+        if (!local.isEmpty()) {
+            return local.get(0);
         }
         throw new IllegalArgumentException(
                 "a seed must be a host that can be reached from here, was " + String.join(", ", failures));
