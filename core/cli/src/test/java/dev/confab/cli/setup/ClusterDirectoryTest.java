@@ -192,6 +192,32 @@ final class ClusterDirectoryTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldRenewWhatOpenSslIssued() throws IOException {
+        needOpenSsl();
+        String made = Programs.output("sh", "-ec", """
+                mkdir -p "$0/authority" "$0/voter-1"; cd "$0"
+                openssl req -x509 -newkey rsa:2048 -nodes -days 3650 -subj "/CN=shop confab authority" \\
+                    -addext keyUsage=critical,keyCertSign,cRLSign -keyout authority/authority.key -out authority/authority.pem
+                cp authority/authority.pem voter-1
+                printf 'extendedKeyUsage = serverAuth, clientAuth\\nsubjectAltName = DNS:one\\n' > extensions
+                for name in node api; do
+                  openssl req -new -newkey rsa:2048 -nodes -subj /CN=shop-voter -keyout voter-1/$name.key |
+                    openssl x509 -req -CA authority/authority.pem -CAkey authority/authority.key -days 1 \\
+                      -extfile extensions -out voter-1/$name.pem
+                done
+                echo made""", shop.resolve("old").toString());
+        assertThat(made).contains("made");
+        ClusterDirectory old = new ClusterDirectory(shop.resolve("old"), NOW);
+
+        assertThat(old.renew())
+                .containsExactly(shop.resolve("old/voter-1/api.pem"), shop.resolve("old/voter-1/node.pem"));
+
+        assertThat(certificate("old/voter-1").getNotAfter()).isEqualTo(old.expires());
+        assertThat(verify("old/voter-1", "-verify_hostname", "one")).contains(": OK");
+    }
+
+    @Test
     void shouldSignNothingThatAnotherAuthorityIssued() throws IOException {
         Authority other = Authority.create("shop", NOW);
         Files.writeString(shop.resolve("operator/node.pem"), Pem.of(other.renew(certificate("operator"))));
@@ -244,8 +270,12 @@ final class ClusterDirectoryTest {
                 .containsEntry("confab.seeds", "10.0.0.4:7600,app.example.com:7700,[fd00::1]:7600");
     }
 
-    private String verify(String member, String check, String expected) {
+    private static void needOpenSsl() {
         Programs.assumeInstalled(Programs.output("openssl", "version").matches("(?s).*OpenSSL [3-9].*"), "OpenSSL 3");
+    }
+
+    private String verify(String member, String check, String expected) {
+        needOpenSsl();
         String directory = shop.resolve(member).toString();
         return Programs.output(
                 "openssl",
