@@ -48,7 +48,7 @@ class NettyConnectionTest {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("tls(...)")
                 .message()
-                .containsSubsequence("openssl req -x509", "insecure()");
+                .containsSubsequence("confab init", "insecure()");
         assertThat(threadsOf("a")).isEmpty();
     }
 
