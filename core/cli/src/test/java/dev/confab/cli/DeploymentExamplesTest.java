@@ -17,6 +17,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** {@code confab node} takes all flags, variables and properties of the Compose file and the systemd unit. No node starts. */
-@DisabledOnOs(OS.WINDOWS) // the READMEs' openssl command needs sh
+@Tag("slow")
+@DisabledOnOs(OS.WINDOWS) // the READMEs' commands need sh
 final class DeploymentExamplesTest {
 
     private static final Path EXAMPLES = Path.of("../../examples");
@@ -44,8 +46,13 @@ final class DeploymentExamplesTest {
 
     @Test
     void shouldAcceptTheSystemdUnit() throws Exception {
-        makeCertificate("systemd/README.md");
-        Files.writeString(home.resolve("confab.properties"), read("systemd/confab.properties"));
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String steps = find("(?s)```sh\n(.*?)```", read("systemd/README.md"))
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+        shell("confab() { '" + java + "' -cp '" + System.getProperty("java.class.path") + "' " + Main.class.getName()
+                + " \"$@\"; }\n" + steps + "cp shop/10.0.0.1/* .");
 
         assertThat(find("ExecStart=\\S+/bin/confab (.+)", read("systemd/confab.service")))
                 .singleElement()
@@ -58,11 +65,14 @@ final class DeploymentExamplesTest {
                 .findFirst()
                 .orElseThrow()
                 .group();
-        Process openssl = new ProcessBuilder("sh", "-c", command.replace("tls/", ""))
-                .directory(home.toFile())
-                .start();
-        assertThat(openssl.waitFor(60, TimeUnit.SECONDS)).isTrue();
-        assertThat(openssl.exitValue()).isZero();
+        shell(command.replace("tls/", ""));
+    }
+
+    private void shell(String script) throws Exception {
+        Process shell =
+                new ProcessBuilder("sh", "-ec", script).directory(home.toFile()).start();
+        assertThat(shell.waitFor(2, TimeUnit.MINUTES)).isTrue();
+        assertThat(shell.exitValue()).isZero();
     }
 
     private static void accept(String command, Map<String, String> variables) {
