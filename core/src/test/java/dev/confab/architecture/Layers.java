@@ -153,7 +153,8 @@ public final class Layers {
                             "schema",
                             "settings",
                             "state",
-                            "text")),
+                            "text",
+                            "watch")),
             Map.entry(
                     "dev.confab.cli.ofrep",
                     Set.of(

@@ -13,8 +13,8 @@ import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.watch.SelfReportingListener;
 import dev.confab.watch.Delivery;
-import dev.confab.watch.Listener;
 import dev.confab.watch.Watch;
 import java.time.Duration;
 import java.util.Collection;
@@ -93,7 +93,7 @@ final class Agent implements BeanContainer, AutoCloseable {
     /** Updates the files now and after each change. */
     void follow() {
         Watch watch = Watch.namespace().mode(Delivery.LATEST).on(thread);
-        Listener listener = event -> {
+        SelfReportingListener listener = event -> {
             if (view.present()
                     != rendered) { // one commit reaches several listeners, and a second update would wait out the pause
                 updateAndSetTimer();

@@ -14,6 +14,7 @@ import dev.confab.internal.settings.BeanRejections;
 import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.rollout.RestartMark;
 import dev.confab.internal.usage.HiddenKeys;
+import dev.confab.internal.watch.SelfReportingListener;
 import dev.confab.quarkus.PropertiesChangedEvent;
 import dev.confab.settings.Flags;
 import dev.confab.watch.Delivery;
@@ -177,7 +178,7 @@ final class Application implements BeanContainer {
     }
 
     private void listen(Runnable action) {
-        layers.listen(Watch.namespace().mode(Delivery.LATEST), event -> {
+        layers.listen(Watch.namespace().mode(Delivery.LATEST), (SelfReportingListener) event -> {
             ClassLoader outer = Thread.currentThread().getContextClassLoader();
             Thread.currentThread().setContextClassLoader(loader);
             try {

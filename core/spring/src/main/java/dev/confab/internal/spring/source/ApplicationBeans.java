@@ -9,6 +9,7 @@ import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.settings.BeanRejections.Failure;
 import dev.confab.internal.state.SystemNamespaces;
+import dev.confab.internal.watch.SelfReportingListener;
 import dev.confab.watch.Delivery;
 import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
@@ -137,8 +138,9 @@ public final class ApplicationBeans implements BeanContainer {
     /** Calls the action, as a listener of the node, when the order of a layer has changed. */
     List<Subscription> listenToOrders(Runnable action) {
         Watch watch = Watch.namespace().mode(Delivery.LATEST);
+        SelfReportingListener listener = event -> action.run();
         return view.layers().namespaces().stream()
-                .map(name -> node.reads().watches().listen(SystemNamespaces.order(name), watch, event -> action.run()))
+                .map(name -> node.reads().watches().listen(SystemNamespaces.order(name), watch, listener))
                 .toList();
     }
 
