@@ -49,8 +49,7 @@ final class Calls {
                 if (reader instanceof Way.SettingReader<?> setting) {
                     String name = promise.name() + " (" + way.name() + ")";
                     all.add(new Calls(name, promise, checker, last -> timeline.valueAfter(last, way))
-                            .subscribe(told ->
-                                    setting.onChange(told, promise.hasOwnExecutor() ? application.executor() : null)));
+                            .subscribe(told -> setting.subscribe(promise.method(), told, application.executor())));
                 }
             });
         }

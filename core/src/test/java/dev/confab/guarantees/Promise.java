@@ -48,7 +48,13 @@ sealed interface Promise {
             implements Promise {}
 
     /** A listener on each way that is a setting. */
-    record OnChange(String name, Set<Way.Kind> covers, boolean hasOwnExecutor) implements Promise {}
+    record OnChange(String name, Set<Way.Kind> covers, Method method) implements Promise {
+        enum Method {
+            ON_CHANGE,
+            OWN_EXECUTOR,
+            FOLLOW
+        }
+    }
 
     interface Waiting {
 

@@ -89,8 +89,9 @@ final class Promises {
                     (app, told) -> listen(app.layers(), EVERY.on(app.executor()), told)),
             new Listener("OpenFeature's handler", ALL_BUT_BEANS, false, Promises::onFlagsChanged),
             new Listener("PropertiesChangedEvent", BEANS_TOO, false, Promises::onPropertiesChanged),
-            new OnChange("onChange", ALL_BUT_BEANS, false),
-            new OnChange("onChange, own executor", ALL_BUT_BEANS, true));
+            new OnChange("onChange", ALL_BUT_BEANS, OnChange.Method.ON_CHANGE),
+            new OnChange("onChange, own executor", ALL_BUT_BEANS, OnChange.Method.OWN_EXECUTOR),
+            new OnChange("follow", ALL_BUT_BEANS, OnChange.Method.FOLLOW));
 
     private Promises() {}
 

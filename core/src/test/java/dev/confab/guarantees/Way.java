@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -54,10 +55,22 @@ record Way(String name, Kind kind, Shape shape, BiFunction<Application, String, 
             return numbersIn(contents.apply(setting.get()));
         }
 
-        Subscription onChange(LongConsumer told, @Nullable Executor own) {
-            return own == null
-                    ? setting.onChange((before, now) -> told.accept(numberIn(now)))
-                    : setting.onChange((before, now) -> told.accept(numberIn(now)), own);
+        Subscription subscribe(Promise.OnChange.Method method, LongConsumer told, Executor own) {
+            return switch (method) {
+                case ON_CHANGE -> setting.onChange((before, now) -> told.accept(numberIn(now)));
+                case OWN_EXECUTOR -> setting.onChange((before, now) -> told.accept(numberIn(now)), own);
+                case FOLLOW -> follow(told);
+            };
+        }
+
+        /** The first call is a read like {@code get()}, and reports no revision. */
+        private Subscription follow(LongConsumer told) {
+            AtomicBoolean isFirst = new AtomicBoolean(true);
+            return setting.follow(now -> {
+                if (!isFirst.getAndSet(false)) {
+                    told.accept(numberIn(now));
+                }
+            });
         }
 
         private long numberIn(T value) {

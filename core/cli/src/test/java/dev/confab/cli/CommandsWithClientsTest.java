@@ -8,6 +8,7 @@ import dev.confab.ClientOptions;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
 import dev.confab.LayeredMap;
+import dev.confab.Status;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
 import dev.confab.internal.local.ReadPath;
@@ -21,6 +22,7 @@ import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
 import dev.confab.settings.Setting;
 import dev.confab.testing.TestSealKey;
+import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
 import java.io.IOException;
 import java.net.URI;
@@ -34,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -102,6 +105,50 @@ final class CommandsWithClientsTest {
         assertThat(other.exitCode()).isZero();
         assertThat(corrected.exitCode()).isZero();
         assertThat(size.get()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldFailTheWaitUntilTheListenersOfANodeAndAClientReturn() throws IOException {
+        Confab client = client("pool-1", "pool");
+        AtomicBoolean isFailing = new AtomicBoolean();
+        Runnable call = () -> {
+            if (isFailing.get()) {
+                throw new IllegalStateException("hunter2");
+            }
+        };
+        client.layered("pool").setting("size", Integer.class, 1).follow(size -> call.run());
+        Subscription ofNode = shop.node().layered("pool").listen(Watch.key("size"), event -> call.run());
+        isFailing.set(true);
+
+        Ended put = shop.run("put", "pool", "size", "2", "--wait");
+        Ended other = shop.run("put", "pool", "other", "1", "--wait");
+        List<Ended> reports = List.of(shop.run("status"), shop.run("status", "--json"), shop.run("status", "pool"));
+        List<Status> own = List.of(client.status(), shop.node().status());
+        Ended removed = shop.run("remove", "pool", "size", "--wait");
+        isFailing.set(false);
+        Ended again = shop.run("put", "pool", "size", "1", "--wait");
+        Ended status = shop.run("status", "pool", "--check");
+        ofNode.close();
+
+        String reason = "a listener threw java.lang.IllegalStateException";
+        assertThat(List.of(put, removed)).allSatisfy(write -> {
+            assertThat(write.exitCode()).isEqualTo(1);
+            assertThat(write.out()).endsWith("applied by 2 of 3 nodes and 0 of 1 client\n");
+            assertThat(write.err())
+                    .contains("orders-1", "pool-1 (client)", "size", reason)
+                    .doesNotContain("hunter2");
+        });
+        assertThat(reports)
+                .allSatisfy(report -> assertThat(report.out() + report.err())
+                        .contains("orders-1", "pool-1", "size@1", reason)
+                        .doesNotContain("hunter2"));
+        assertThat(own).allSatisfy(one -> {
+            assertThat(one.rejectedValues()).hasSize(1);
+            assertThat(one.isReady()).isTrue();
+            assertThat(one.hasFailed()).isFalse();
+            assertThat(one.problem()).isEmpty();
+        });
+        assertThat(List.of(other, again, status)).map(Ended::exitCode).containsOnly(0);
     }
 
     @Test
