@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param connection how it stands to its cluster
  * @param peers the other nodes it knows, by name, those that are gone among them for a day
  * @param rejections how many datagrams and connections that came to its port were rejected, by reason
- * @param rejectedValues the values that settings of this node do not take at present, and why
+ * @param rejectedValues the values that settings, listeners and beans of this node do not take at present, and why
  * @param rejectedValueCount how many values its settings have rejected since the start
  * @param problem what an operator has to act on; absent while all is well, and again when it is over. It also names private keys that do
  *     not fit, and the first ten sealed values that they do not open

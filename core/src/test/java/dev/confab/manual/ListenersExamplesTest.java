@@ -12,6 +12,9 @@ import dev.confab.watch.Watch;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 final class ListenersExamplesTest {
@@ -30,6 +33,26 @@ final class ListenersExamplesTest {
         limit.onChange((before, now) -> System.out.println("limit " + before + " -> " + now));
         orders.put("checkout.timeout", "1s");
         orders.put("limit", "7");
+    }
+
+    private static void follow(ConfigMap orders, ThreadPoolExecutor pool) {
+        orders.setting("pool.max", Integer.class, 8).follow(pool::setMaximumPoolSize);
+    }
+
+    @Test
+    void shouldFollowWithTheFallbackUntilTheValueIsGood() {
+        ThreadPoolExecutor pool = new ThreadPoolExecutor(1, 1, 1, TimeUnit.MINUTES, new SynchronousQueue<>());
+        try (Confab confab = Confab.startInMemory()) {
+            ConfigMap orders = confab.map("prod/acme/orders");
+            orders.put("pool.max", "0").join();
+
+            follow(orders, pool);
+            assertThat(pool.getMaximumPoolSize()).isEqualTo(8);
+
+            orders.put("pool.max", "4").join();
+            confab.awaitListeners(Duration.ofSeconds(30));
+            assertThat(pool.getMaximumPoolSize()).isEqualTo(4);
+        }
     }
 
     @Test

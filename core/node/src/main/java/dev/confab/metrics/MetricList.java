@@ -89,7 +89,7 @@ final class MetricList {
                 () -> values.ofListeners(CallTotals::failures));
         gauge(
                 "confab_rejected_values",
-                "Values that settings or Spring beans currently reject.",
+                "Values that settings, listeners or Spring beans currently reject.",
                 () -> instance.reads().settings().rejected().size());
         gauge(
                 "confab_undecryptable_values",
