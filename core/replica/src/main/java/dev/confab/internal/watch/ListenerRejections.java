@@ -71,7 +71,8 @@ public final class ListenerRejections {
     public Optional<Rejection> of(long revision, List<Change> changes) {
         Stream<Rejection> found = changes.isEmpty()
                 ? rejecting.stream().flatMap(keys -> keys.all().stream()).filter(one -> one.revision() == revision)
-                : rejecting.stream().flatMap(keys -> changes.stream().flatMap(change -> keys.of(change).stream()));
+                : rejecting.stream()
+                        .flatMap(keys -> changes.stream().flatMap(change -> keys.of(revision, change).stream()));
         return found.findFirst();
     }
 
@@ -168,13 +169,15 @@ public final class ListenerRejections {
             return Optional.ofNullable(byKey.get(key));
         }
 
-        /** A change that a higher layer hides causes no call. */
-        private Optional<Rejection> of(Change change) {
+        /** A change that a higher layer hides causes no call, unless the setting cannot use that layer's value. */
+        private Optional<Rejection> of(long revision, Change change) {
             if (!namespaces.contains(change.namespace())) {
                 return ofOrder(change.namespace());
             }
             return of(change.key())
-                    .filter(any -> view == null || !view.present().isHidden(change.namespace(), change.key()));
+                    .filter(one -> one.revision() == revision
+                            || view == null
+                            || !view.present().isHidden(change.namespace(), change.key()));
         }
 
         private synchronized Optional<Rejection> ofOrder(String changed) {

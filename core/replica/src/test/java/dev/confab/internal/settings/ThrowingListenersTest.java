@@ -147,6 +147,20 @@ final class ThrowingListenersTest {
         assertThat(node.rejectedKeys()).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"FOLLOW", "ON_CHANGE", "MAPPED"})
+    void shouldBlameAHiddenWriteThatCountsBecauseTheHigherLayerIsNotUsable(Way way) {
+        node.put("prod", "size", "large");
+        listenAndFail(way);
+
+        Commit commit = node.put("global", "size", "2");
+
+        assertThat(calls).isOne();
+        assertThat(node.settings.usage().rejected(commit.revision(), commit.changes()))
+                .isEmpty();
+        assertThat(node.rejects(commit)).isTrue();
+    }
+
     /** A client gets each change in this way. */
     @ParameterizedTest
     @EnumSource
