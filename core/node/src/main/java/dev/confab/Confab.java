@@ -419,7 +419,7 @@ public final class Confab implements AutoCloseable {
     }
 
     /**
-     * Tells that listener, on a thread for listeners, of each value that a setting or Spring bean of this node does not take. What is not taken at
+     * Tells that listener, on a thread for listeners, of each value that a setting, listener or Spring bean of this node does not take. What is not taken at
      * present is in {@link #status}.
      */
     public Subscription listenToRejections(Consumer<Rejection> listener) {
