@@ -141,6 +141,8 @@ final class EnvironmentStartTest {
             CONFAB_IN_MEMORY=true confab.data-dir=d         | did you mean confab.data-directory?
             CONFAB_SINGLE=true CONFAB_ENABLED=false         | confab.in-memory=true
             CONFAB_SINGLE=true CONFAB_READY_WITHIN=soon     | confab.ready-within is not usable
+            CONFAB_SINGLE=true CONFAB_NAMESPACE=/           | fill in its empty part
+            CONFAB_IN_MEMORY=true CONFAB_ROLLOUT_ERROR_RISE=5 | confab.rollout-error-rise must be off
             CONFAB_SINGLE=perhaps                           | confab.single is not usable
             CONFAB_SINGLE=true CONFAB_TLS_VOTERS=           | has an empty one
             CONFAB_CLIENT_TOKEN_FILE=t                      | confab.client.url is not

@@ -1,7 +1,9 @@
 package dev.confab;
 
 import dev.confab.internal.framework.NodeLauncher;
+import dev.confab.internal.framework.RequestCheck;
 import dev.confab.internal.options.LayerOptions;
+import dev.confab.internal.options.OptionTable;
 import dev.confab.internal.options.OptionTexts;
 import dev.confab.internal.options.TextOptions;
 import dev.confab.internal.text.Log;
@@ -37,8 +39,17 @@ final class EnvironmentStart {
             throw new IllegalArgumentException("confab.enabled is false, but Confab.startFromEnvironment() always"
                     + " starts a node; to run without a cluster, set confab.in-memory=true instead");
         }
-        this.layers = options.text("namespace").map(namespace -> LayerOptions.read(options, namespace));
+        this.layers = options.text("namespace").map(this::readLayers);
         this.launcher = options.flag("in-memory", false) ? null : launcher();
+    }
+
+    /** With an unset variable in {@code $STAGE/$SERVICE}, the application would run on its defaults. */
+    private LayerOptions readLayers(String namespace) {
+        if (namespace.startsWith("/") || namespace.contains("//")) {
+            throw new IllegalArgumentException(
+                    "expected a confab.namespace such as prod/orders, found " + namespace + "; fill in its empty part");
+        }
+        return LayerOptions.read(options, namespace);
     }
 
     private NodeLauncher launcher() {
@@ -56,7 +67,10 @@ final class EnvironmentStart {
     /** Starts the node or the client, and does not wait for others. */
     Confab start() {
         if (launcher == null) {
-            return NodeLauncher.startInMemory(options.text("initial-values").orElse(""), List.of());
+            String errorRise = options.text(OptionTable.ERROR_RISE).orElse("");
+            var unused = RequestCheck.parse(errorRise); // fails before the node starts
+            return RequestCheck.configure(
+                    NodeLauncher.startInMemory(options.text("initial-values").orElse(""), List.of()), errorRise);
         }
         Confab confab = launcher.start(Confab::start);
         if (!confab.isClient()) { // one file may serve an application as a node and as a client

@@ -92,7 +92,9 @@ public enum OptionNames {
     public static boolean resemblesOption(String name) {
         String typed = letters(name);
         List<String> all = ALL.stream().map(OptionNames::letters).toList();
+        String[] words = dotted(name).split("\\.", -1);
         return !SimilarNames.to(typed, all).isEmpty()
+                || (words.length > 2 && SimilarNames.isTypoOf(words[1], "labels"))
                 || (typed.length() >= SHARED_MIN && all.stream().anyMatch(known -> known.startsWith(typed)));
     }
 

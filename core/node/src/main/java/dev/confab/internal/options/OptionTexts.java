@@ -2,14 +2,17 @@ package dev.confab.internal.options;
 
 import dev.confab.format.ConfigFile;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The options of one source, such as the variables or a file, in each spelling that Spring Boot takes. Immutable. */
 public final class OptionTexts {
@@ -79,7 +82,7 @@ public final class OptionTexts {
     /** Returns the value of the option, also a blank one; of a list with indexes, the items with commas between them. */
     public Optional<String> find(String name) {
         Optional<String> value = findValue(name);
-        SortedMap<Integer, String> items = listsByFoldedName.get(folded(name));
+        SortedMap<Integer, String> items = list(folded(name));
         return value.isPresent() || items == null ? value : Optional.of(String.join(",", items.values()));
     }
 
@@ -104,25 +107,39 @@ public final class OptionTexts {
                 .toList();
     }
 
-    /** The names as they are written, sorted. */
-    List<String> names() {
-        return List.copyOf(values.keySet());
-    }
-
-    /** Those of {@link #names} that have a value. */
+    /** The names that have a value, as they are written, sorted. */
     List<String> namesWithValue() {
         return values.keySet().stream()
                 .filter(name -> !values.getOrDefault(name, "").isEmpty())
                 .toList();
     }
 
+    /** Returns the names that set none of those options, whose names are folded. */
+    List<String> namesOtherThan(Set<String> options) {
+        List<String> others = new ArrayList<>();
+        for (String name : values.keySet()) {
+            String own = folded(name.substring(prefix.length()));
+            String list = own.substring(0, indexStart(own));
+            if (!options.contains(own) && !(options.contains(list) && list(list) != null)) {
+                others.add(name);
+            }
+        }
+        return others;
+    }
+
     /** Returns where the digits at the end of a name begin. */
-    static int indexStart(String name) {
+    private static int indexStart(String name) {
         int start = name.length();
         while (start > 0 && Character.isDigit(name.charAt(start - 1))) {
             start--;
         }
         return start;
+    }
+
+    /** Variables make a list only from index 0 on: a script may well have a {@code CONFAB_NODE_1} of its own. */
+    private @Nullable SortedMap<Integer, String> list(String folded) {
+        SortedMap<Integer, String> items = listsByFoldedName.get(folded);
+        return items == null || (isOfVariables() && !items.containsKey(0)) ? null : items;
     }
 
     private void index(String name, String value) {

@@ -38,24 +38,22 @@ public class TextOptions implements OptionSource {
 
     /** The keys of the file and the variables that nobody has asked for, but for those of Kubernetes and the command line. */
     public List<String> unread() {
-        return Stream.concat(file.names().stream(), variables.names().stream())
-                .filter(key -> {
-                    String name = OptionTexts.folded(key);
-                    return !read.contains(name)
-                            && !read.contains(name.substring(0, OptionTexts.indexStart(name)))
-                            && !OptionNames.isOfAnotherProgram(key);
-                })
+        return Stream.concat(file.namesOtherThan(read).stream(), variables.namesOtherThan(read).stream())
+                .filter(name -> !OptionNames.isOfAnotherProgram(name))
                 .toList();
     }
 
-    /** An operator's PEM files come before the key store in an application's file. */
+    /**
+     * An operator's PEM files come before the key store in an application's file. A space at the end of a line would give an application
+     * another namespace; paths keep it, since data may lie there.
+     */
     @Override
     public Optional<String> text(String name) {
         Optional<String> text = findEvenIfBlank(name);
         boolean isUnset = text.isEmpty()
                 || text.get().isBlank()
                 || (name.equals("tls.key-store") && text("tls.certificate").isPresent());
-        return isUnset ? Optional.empty() : text;
+        return isUnset ? Optional.empty() : name.equals("namespace") ? text.map(String::strip) : text;
     }
 
     @Override
@@ -107,7 +105,7 @@ public class TextOptions implements OptionSource {
     }
 
     private Optional<String> findEvenIfBlank(String name) {
-        read.add(OptionTexts.folded(OptionTable.PREFIX + name));
+        read.add(OptionTexts.folded(name));
         for (OptionTexts source : sources) {
             Optional<String> text = source.find(name);
             if (text.isPresent()) {
@@ -118,7 +116,7 @@ public class TextOptions implements OptionSource {
     }
 
     private Optional<String> findEntry(String name) {
-        read.add(OptionTexts.folded(OptionTable.PREFIX + name));
+        read.add(OptionTexts.folded(name));
         return sources.stream()
                 .flatMap(source -> source.findValue(name).stream())
                 .findFirst()

@@ -95,7 +95,8 @@ final class OptionNamesTest {
     @EnumSource
     void shouldFindVariablesWithATypoOrCutShort(OptionNames names) {
         List<String> variables = variables(
-                "DATA_DIR SEED SEED_0 BAKCUPS TLS_CERT CONFG CLIENT_REPORT UNSEAL_0_KEY LIMITS_NAMESPACE_KEY HTTP_API");
+                "DATA_DIR SEED SEED_0 BAKCUPS TLS_CERT CONFG CLIENT_REPORT UNSEAL_0_KEY LIMITS_NAMESPACE_KEY HTTP_API"
+                        + " LABEL_ZONE LABLES_ZONE");
 
         assertThat(names.mistyped(variables)).isEqualTo(variables);
     }

@@ -41,6 +41,22 @@ final class TextOptionsTest {
     }
 
     @Test
+    void shouldMakeNoListOfVariablesWithoutIndexZero() {
+        TextOptions options =
+                options(Map.of(), Map.of("CONFAB_DATA_DIRECTORY_2", "other"), Map.of("confab.data-directory", "file"));
+
+        assertThat(options.text("data-directory")).contains("file");
+        assertThat(options.unread()).containsExactly("CONFAB_DATA_DIRECTORY_2");
+    }
+
+    @Test
+    void shouldDropASpaceAfterTheNamespace() {
+        TextOptions options = options(Map.of(), Map.of(), Map.of("confab.namespace", "prod/orders "));
+
+        assertThat(options.text("namespace")).contains("prod/orders");
+    }
+
+    @Test
     void shouldTakeNoLabelForAnItemOfAnother() {
         TextOptions options = options(
                 Map.of("confab.labels.host", "own"),
