@@ -16,6 +16,7 @@ import dev.confab.rollout.Step;
 import dev.confab.settings.Setting;
 import dev.confab.settings.Subject;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +38,7 @@ final class ReportedRequestsTest {
     @Test
     void shouldAbortAValueThatFailsTheRequests() {
         serve(100);
-        RolloutControl rollout = startRollout();
+        RolloutControl rollout = startRollout(confab);
 
         await().atMost(PATIENCE).until(() -> {
             serve(20);
@@ -49,7 +50,7 @@ final class ReportedRequestsTest {
 
     @Test
     void shouldHaveNoCheckUntilItIsCalled() {
-        RolloutControl rollout = startRollout();
+        RolloutControl rollout = startRollout(confab);
         awaitUnseen(rollout, "no check");
 
         var unused = confab.requests();
@@ -59,9 +60,12 @@ final class ReportedRequestsTest {
 
     @Test
     void shouldHaveNoCheckIfTheOptionIsOff() {
-        RequestCheck.configure(confab, "off").requests().begin(null).end(500);
+        try (Confab started = Confab.startFromEnvironment(
+                Map.of("CONFAB_SINGLE", "true", "CONFAB_LISTEN", "127.0.0.1:0", "CONFAB_ROLLOUT_ERROR_RISE", "off"))) {
+            started.requests().begin(null).end(500);
 
-        awaitUnseen(startRollout(), "no check");
+            awaitUnseen(startRollout(started), "no check");
+        }
     }
 
     @Test
@@ -110,7 +114,7 @@ final class ReportedRequestsTest {
         }
     }
 
-    private RolloutControl startRollout() {
+    private static RolloutControl startRollout(Confab confab) {
         String id = confab.rollout()
                 .put("quotes", "carrier", "nobody")
                 .to(Audience.requests())
