@@ -38,6 +38,7 @@
     <module>core/bom</module>
     <module>core/cli</module>
     <module>examples</module>
+    <module>examples/javalin</module>
     <module>examples/spring</module>
     <module>benchmarks</module>
   </modules>

@@ -1,12 +1,10 @@
 package dev.confab.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
-import dev.confab.gossip.transport.Tls;
 import dev.confab.settings.Setting;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,24 +32,6 @@ final class GettingStartedExamplesTest {
         }
     }
 
-    private static ConfabOptions threeNodes() {
-        ConfabOptions options = ConfabOptions.builder()
-                .cluster("shop")
-                .node("orders-1") // unique for each node
-                .listen("10.0.0.1:7600") // its own address
-                .seeds("10.0.0.1:7600", "10.0.0.2:7600", "10.0.0.3:7600") // the same list on each
-                .dataDirectory(Path.of("/var/lib/shop/confab"))
-                .tls(Tls.pem(Path.of("orders-1.crt"), Path.of("orders-1.key"), Path.of("authority.crt")))
-                .build();
-        return options;
-    }
-
-    private static Confab startUntilTheEnd(ConfabOptions options) {
-        Confab confab = Confab.start(options).awaitReady(Duration.ofSeconds(30));
-        Runtime.getRuntime().addShutdownHook(new Thread(confab::close));
-        return confab;
-    }
-
     private static ConfabOptions withBundle(Path file) {
         ConfabOptions options = ConfabOptions.builder()
                 .cluster("shop")
@@ -59,18 +39,6 @@ final class GettingStartedExamplesTest {
                 .bundle(file) // or bundleResource("shop.bundle", Shop.class.getClassLoader())
                 .build();
         return options;
-    }
-
-    @Test
-    void shouldNameTheCertificateThatIsMissing() {
-        assertThatThrownBy(GettingStartedExamplesTest::threeNodes).hasMessageContaining("orders-1.crt");
-    }
-
-    @Test
-    void shouldStart() {
-        try (Confab confab = startUntilTheEnd(ConfabOptions.builder().build())) {
-            assertThat(confab.status().isReady()).isTrue();
-        }
     }
 
     @Test

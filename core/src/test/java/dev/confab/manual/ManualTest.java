@@ -35,7 +35,7 @@ final class ManualTest {
 
     private static final List<Path> FILES = Repository.files().toList();
     private static final String EXAMPLES = files(
-                    "(core/src/test/java/dev/confab/manual|examples/quarkus/src/main)/.*\\.java")
+                    "(core/src/test/java/dev/confab/manual|examples/(quarkus|javalin)/src/main)/.*\\.java")
             .map(Repository::text)
             .collect(Collectors.joining("\n"));
 
