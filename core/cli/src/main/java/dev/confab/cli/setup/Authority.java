@@ -1,7 +1,6 @@
 package dev.confab.cli.setup;
 
 import dev.confab.cli.RefusedException;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -14,17 +13,13 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
-import org.bouncycastle.asn1.ASN1Encodable;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.GeneralNamesBuilder;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
@@ -33,26 +28,18 @@ import org.bouncycastle.cert.bc.BcX509ExtensionUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster's certificate authority, at one moment. Its certificates have the key usages and key identifiers that strict clients demand,
- * such as Python 3.13. Immutable.
+ * A cluster's certificate authority. Its certificates have the key usages and key identifiers that strict clients demand, such as
+ * Python 3.13. Immutable.
+ *
+ * @param now the time from which the lifetime of its certificates counts
  */
-final class Authority {
+record Authority(X509Certificate certificate, PrivateKey key, Instant now) {
 
     static final String CERTIFICATE_FILE = "authority.pem";
     static final String KEY_FILE = "authority.key";
 
     private static final Duration LIFE = Duration.ofDays(3650);
     private static final Duration ISSUED_LIFE = Duration.ofDays(365);
-
-    private final X509Certificate certificate;
-    private final PrivateKey key;
-    private final Instant now;
-
-    private Authority(X509Certificate certificate, PrivateKey key, Instant now) {
-        this.certificate = certificate;
-        this.key = key;
-        this.now = now;
-    }
 
     static KeyPair newKeys(String algorithm, int bits) {
         try {
@@ -64,14 +51,14 @@ final class Authority {
         }
     }
 
-    /** Returns a new one, with a new key. */
+    /** Returns a self-signed authority with a new key. */
     static Authority create(String cluster, Instant now) {
         KeyPair keys = newKeys("RSA", 2048);
         X500Name name = new X500Name("CN=" + cluster + " confab authority");
-        List<Extension> extensions = List.of(
-                extension(Extension.basicConstraints, true, new BasicConstraints(0)),
-                extension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign)),
-                extension(Extension.subjectKeyIdentifier, false, identifier(keys.getPublic())));
+        Signer.Extensions extensions =
+                builder -> builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                        .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign))
+                        .addExtension(Extension.subjectKeyIdentifier, false, identifier(keys.getPublic()));
         X509Certificate own = new Signer(name, keys.getPrivate(), now).sign(name, keys.getPublic(), LIFE, extensions);
         return new Authority(own, keys.getPrivate(), now);
     }
@@ -92,20 +79,12 @@ final class Authority {
         return authority;
     }
 
-    X509Certificate certificate() {
-        return certificate;
-    }
-
-    PrivateKey key() {
-        return key;
-    }
-
-    /** When the certificates expire that it issues or renews. */
+    /** The expiry of the certificates that it issues or renews. */
     Instant issuesUntil() {
         return now.plus(ISSUED_LIFE).truncatedTo(ChronoUnit.SECONDS);
     }
 
-    /** Whether it would expire before those. */
+    /** Whether it would expire before a certificate that it issues now. */
     boolean isExpiring() {
         return certificate.getNotAfter().toInstant().isBefore(issuesUntil());
     }
@@ -126,23 +105,22 @@ final class Authority {
      * @param host null for the operator
      */
     X509Certificate issue(PublicKey publicKey, String uri, @Nullable Host host) {
-        List<GeneralName> names = new ArrayList<>();
-        names.add(new GeneralName(GeneralName.uniformResourceIdentifier, uri));
+        GeneralNamesBuilder names = new GeneralNamesBuilder();
+        names.addName(new GeneralName(GeneralName.uniformResourceIdentifier, uri));
         if (host != null) {
             int kind = host.isIp() ? GeneralName.iPAddress : GeneralName.dNSName;
-            names.add(new GeneralName(kind, host.address().host()));
+            names.addName(new GeneralName(kind, host.address().host()));
         }
         X500Name subject = new X500Name("CN=" + (host == null ? ClusterFiles.OPERATOR : host.name()));
         KeyPurposeId[] purposes = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
         byte[] issuer = identifier(certificate.getPublicKey()).getKeyIdentifier();
-        List<Extension> extensions = List.of(
-                extension(Extension.basicConstraints, true, new BasicConstraints(false)),
-                extension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature)),
-                extension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes)),
-                extension(Extension.subjectKeyIdentifier, false, identifier(publicKey)),
-                extension(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(issuer)),
-                extension(
-                        Extension.subjectAlternativeName, false, new GeneralNames(names.toArray(GeneralName[]::new))));
+        Signer.Extensions extensions =
+                builder -> builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+                        .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+                        .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
+                        .addExtension(Extension.subjectKeyIdentifier, false, identifier(publicKey))
+                        .addExtension(Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(issuer))
+                        .addExtension(Extension.subjectAlternativeName, false, names.build());
         return signer().sign(subject, publicKey, ISSUED_LIFE, extensions);
     }
 
@@ -156,16 +134,7 @@ final class Authority {
     }
 
     private Signer signer() {
-        return new Signer(
-                X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()), key, now);
-    }
-
-    private static Extension extension(ASN1ObjectIdentifier id, boolean isCritical, ASN1Encodable value) {
-        try {
-            return Extension.create(id, isCritical, value);
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
+        return new Signer(Signer.subjectOf(certificate), key, now);
     }
 
     private static SubjectKeyIdentifier identifier(PublicKey key) {

@@ -9,6 +9,7 @@ import dev.confab.cli.RefusedException;
 import dev.confab.format.ConfigFile;
 import dev.confab.format.FormatLimits;
 import dev.confab.gossip.wire.Address;
+import dev.confab.internal.options.TextOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The directory that {@code confab init} made, and what its authority can add to it. Blocks on the disk. */
+/** The directory of {@code confab init}: creates it, adds nodes to it, and renews its certificates. Blocks on the disk. */
 final class ClusterDirectory {
 
     private final Path root;
@@ -55,8 +56,7 @@ final class ClusterDirectory {
         if (authority.isExpiring()) {
             throw new RefusedException("the authority expires within a year; run confab issue --renew first");
         } else if (!isVoter
-                && List.of(files.seeds().split("\\s*,\\s*", -1))
-                        .contains(host.address().toString())) {
+                && TextOptions.items(files.seeds()).contains(host.address().toString())) {
             throw new RefusedException(host.address() + " is one of the seeds, which vote; add --voter");
         }
         directory.write(
@@ -92,8 +92,8 @@ final class ClusterDirectory {
     }
 
     /**
-     * Signs all certificates again, and the authority's own if it would expire before them. Returns the files that have changed. Each is
-     * valid beside the old others, so an interrupted renewal does no harm, and can be repeated.
+     * Signs all certificates again, and the authority's own if it would expire before them. Returns the files that have changed. Old and
+     * new certificates work together, so an interrupted renewal does no harm, and can be repeated.
      */
     List<Path> renew() {
         Map<Path, X509Certificate> renewed = new LinkedHashMap<>();

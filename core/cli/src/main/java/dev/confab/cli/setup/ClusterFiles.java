@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the directories of a cluster's members have: each file's text by its name. Each call makes a new key. Immutable.
+ * Makes the files of a cluster's directories, as texts by file name. Each directory gets a new key. Immutable.
  *
  * @param seeds with commas between them
  */
@@ -22,7 +22,7 @@ record ClusterFiles(String cluster, String seeds, Authority authority) {
     static final String TOKEN = "console.token";
     static final String SECRETS_KEY = "secrets.key";
 
-    /** Voters and the operator share this name, so that no node has to be told of a new voter. */
+    /** Voters and the operator share this name, so that a new voter needs no restart of the other nodes. */
     String voterName() {
         return "confab:" + cluster + ":voter";
     }
@@ -31,7 +31,7 @@ record ClusterFiles(String cluster, String seeds, Authority authority) {
         return "confab:" + cluster + ":node:" + host.name();
     }
 
-    /** Returns all files of a new cluster, each by its directory and name. */
+    /** Returns all files of a new cluster, by relative path. */
     Map<String, String> ofCluster(List<Host> voters) {
         byte[] random = new byte[32];
         new SecureRandom().nextBytes(random);
@@ -43,18 +43,13 @@ record ClusterFiles(String cluster, String seeds, Authority authority) {
         all.put(AUTHORITY + "/" + Authority.CERTIFICATE_FILE, Pem.of(authority.certificate()));
         all.put(AUTHORITY + "/" + Authority.KEY_FILE, Pem.of(authority.key()));
         all.put(AUTHORITY + "/" + SECRETS_KEY, secretsKey);
-        ofOperator(token, Pem.of(secrets.getPublic())).forEach((name, text) -> all.put(OPERATOR + "/" + name, text));
+        all.put(OPERATOR + "/" + TOKEN, token);
+        all.put(OPERATOR + "/secrets.pub", Pem.of(secrets.getPublic()));
+        ofMember(voterName(), null, "").forEach((name, text) -> all.put(OPERATOR + "/" + name, text));
         for (Host host : voters) {
             ofVoter(host, token, secretsKey).forEach((name, text) -> all.put(host.name() + "/" + name, text));
         }
         return all;
-    }
-
-    private Map<String, String> ofOperator(String token, String secretsPublicKey) {
-        Map<String, String> files = ofMember(voterName(), null, "");
-        files.put(TOKEN, token);
-        files.put("secrets.pub", secretsPublicKey);
-        return files;
     }
 
     Map<String, String> ofVoter(Host host, String token, String secretsKey) {
@@ -70,7 +65,7 @@ record ClusterFiles(String cluster, String seeds, Authority authority) {
     }
 
     private Map<String, String> ofMember(String name, @Nullable Host host, String ownOptions) {
-        KeyPair keys = Authority.newKeys("RSA", 2048); // followers check its signatures faster than those of EC
+        KeyPair keys = Authority.newKeys("RSA", 2048); // RSA signatures are faster to verify than EC ones
         return new HashMap<>(Map.of(
                 OPTIONS,
                 sharedOptions() + ownOptions,

@@ -33,7 +33,7 @@ record NewDirectory(Path path) {
         }
     }
 
-    /** @param files each text by its relative path, with slashes */
+    /** @param files the texts by relative path, with slashes */
     void write(Map<String, String> files, Consumer<String> warnings) {
         Path parent = Objects.requireNonNull(path.toAbsolutePath().getParent());
         try (TemporaryDirectory work =

@@ -16,14 +16,11 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
-import java.util.List;
-import java.util.stream.Stream;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.Extensions;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
@@ -35,22 +32,27 @@ record Signer(X500Name issuer, PrivateKey key, Instant now) {
     /** A host's clock may be behind, even by a wrong time zone. */
     private static final Duration BACKDATING = Duration.ofDays(1);
 
-    /** Returns a certificate that differs from the old one only in its dates and serial number. */
-    X509Certificate signAgain(X509Certificate old, Duration life) {
-        try {
-            X509CertificateHolder parts = new X509CertificateHolder(old.getEncoded());
-            Extensions all = parts.getExtensions();
-            List<Extension> extensions = all == null
-                    ? List.of()
-                    : Stream.of(all.getExtensionOIDs()).map(all::getExtension).toList();
-            return sign(parts.getSubject(), old.getPublicKey(), life, extensions);
-        } catch (IOException | CertificateException e) {
-            throw new IllegalStateException("cannot renew " + old.getSubjectX500Principal() + ": " + e.getMessage(), e);
-        }
+    /** Adds a certificate's extensions. */
+    interface Extensions {
+        void addTo(X509v3CertificateBuilder builder) throws IOException, CertificateException;
     }
 
-    @SuppressWarnings("JavaUtilDate") // the library takes no other
-    X509Certificate sign(X500Name subject, PublicKey publicKey, Duration life, List<Extension> extensions) {
+    /** Returns a certificate that differs from the old one only in its dates and serial number. */
+    X509Certificate signAgain(X509Certificate old, Duration life) {
+        return sign(subjectOf(old), old.getPublicKey(), life, builder -> {
+            X509CertificateHolder parts = new X509CertificateHolder(old.getEncoded());
+            for (Object id : parts.getExtensionOIDs()) {
+                builder.addExtension(parts.getExtension((ASN1ObjectIdentifier) id));
+            }
+        });
+    }
+
+    static X500Name subjectOf(X509Certificate certificate) {
+        return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
+    }
+
+    @SuppressWarnings("JavaUtilDate") // Bouncy Castle takes only Date
+    X509Certificate sign(X500Name subject, PublicKey publicKey, Duration life, Extensions extensions) {
         X509v3CertificateBuilder builder = new X509v3CertificateBuilder(
                 issuer,
                 new BigInteger(126, new SecureRandom()).setBit(126),
@@ -59,9 +61,7 @@ record Signer(X500Name issuer, PrivateKey key, Instant now) {
                 subject,
                 SubjectPublicKeyInfo.getInstance(publicKey.getEncoded()));
         try {
-            for (Extension extension : extensions) {
-                builder.addExtension(extension);
-            }
+            extensions.addTo(builder);
             byte[] der = builder.build(new JdkSignature(key, new ByteArrayOutputStream()))
                     .getEncoded();
             return (X509Certificate)
