@@ -107,8 +107,8 @@ public final class Setting<T> implements Supplier<T>, AutoCloseable {
     }
 
     /**
-     * Calls the consumer with the present value, on this thread and before it returns, and then as {@link #onChange(SettingListener)}
-     * does with each new one. No change is missed in between, and calls never overlap.
+     * Calls the consumer with the present value, on this thread and before this method returns. Then calls it with each new value, as
+     * {@link #onChange(SettingListener)} does. No change is missed in between, and calls never overlap.
      *
      * <p>If the first call throws, the stored value counts as a {@link Rejection}, and the consumer gets the fallback instead: the one given
      * in code, a record's defaults, or what {@link #map} makes of these. {@link #get} still returns the stored value. If the consumer throws

@@ -153,7 +153,7 @@ final class EffectiveTexts {
         return read.size() <= 1 ? Map.copyOf(read) : Collections.unmodifiableMap(new LinkedHashMap<>(read));
     }
 
-    /** The same with their versions, in no order. */
+    /** The values that were read, with their versions, in no order. */
     Map<String, VersionedValue> sources() {
         Map<String, VersionedValue> sources = new HashMap<>();
         for (String key : read.keySet()) {

@@ -146,14 +146,14 @@ public final class SettingHub implements LayeredViews.Observer {
         return made.setting();
     }
 
-    /** What is not taken at present: of each setting or bean that goes on with an older value, and each listener that threw, why. */
+    /** The current rejections of settings, beans and listeners. */
     public List<Rejection> rejected() {
         return Stream.of(rejected(updater -> true), beans.present(null), listenerRejections.listed())
                 .flatMap(some -> some)
                 .toList();
     }
 
-    /** What settings, beans and listeners of those layers do not take of that key at present. */
+    /** The current rejections of that key by settings, beans and listeners of those layers. */
     public List<Rejection> rejected(LayeredView view, String key) {
         List<String> namespaces = view.layers().namespaces();
         return Stream.of(
@@ -177,7 +177,7 @@ public final class SettingHub implements LayeredViews.Observer {
         return beans;
     }
 
-    /** Where listeners that throw are recorded, also those of keys. */
+    /** The rejections of all listeners, to settings and to keys. */
     public ListenerRejections listenerRejections() {
         return listenerRejections;
     }

@@ -28,8 +28,8 @@ final class SettingSubscription<T> implements Subscription {
     private final SettingHub hub;
     private final CoalescingTask coalescingTask;
     private final RejectedKeys rejected;
-    private SettingValue<T> heard; // confined to the turns, and before the start to the subscriber; as the next
-    private @Nullable T rejectedOld; // the old value of the last call if that threw
+    private SettingValue<T> heard; // confined to the subscriber's thread until start(), then to the turns
+    private @Nullable T rejectedOld; // the old value of the last call if it threw; confined like heard
     private volatile boolean isStarted;
     private volatile @Nullable Told told;
     private volatile boolean isClosed;
@@ -69,7 +69,7 @@ final class SettingSubscription<T> implements Subscription {
     }
 
     /** Calls the listener on this thread with the present value, and if it throws with the fallback. Only before {@link #start}. */
-    void tellPresent() {
+    void callFirst() {
         SettingValue<T> now = updater.current();
         heard = now;
         long start = hub.nanoTime().getAsLong();

@@ -113,7 +113,7 @@ public abstract class SettingUpdater<T> {
     public final Subscription follow(Consumer<? super T> consumer) {
         SettingSubscription<T> subscription = subscribe((before, now) -> consumer.accept(now), null);
         try {
-            subscription.tellPresent();
+            subscription.callFirst();
         } catch (Throwable e) { // the caller gets no subscription to close
             subscription.close();
             throw e;
@@ -187,7 +187,7 @@ public abstract class SettingUpdater<T> {
 
     abstract Handle<?> handle();
 
-    /** What it has if no key is set. For a derived setting, this runs the application's function, which may throw. */
+    /** The value if no key is set. For a derived setting, this runs the application's function, which may throw. */
     abstract T valueWithoutKeys();
 
     /** Shows another value. In a turn. */

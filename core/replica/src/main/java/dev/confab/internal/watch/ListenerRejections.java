@@ -52,10 +52,10 @@ public final class ListenerRejections {
 
     /** The newest {@link #LISTED_MAX} of each listener. */
     public Stream<Rejection> listed() {
-        return rejecting.stream().flatMap(keys -> keys.listed().stream()).distinct();
+        return rejecting.stream().flatMap(keys -> newest(keys.all()).stream()).distinct();
     }
 
-    /** What the listeners of those layers reject of that key. */
+    /** The rejections of that key by listeners of those layers. */
     public Stream<Rejection> of(List<String> namespaces, String key) {
         return rejecting.stream()
                 .filter(keys -> keys.namespaces.equals(namespaces))
@@ -76,8 +76,8 @@ public final class ListenerRejections {
         return found.findFirst();
     }
 
-    private static List<Rejection> newest(Collection<Rejection> all) {
-        return all.stream().skip(Math.max(0, all.size() - LISTED_MAX)).toList();
+    private static List<Rejection> newest(List<Rejection> all) {
+        return all.subList(Math.max(0, all.size() - LISTED_MAX), all.size());
     }
 
     /** What one listener rejects. Its calls report here one at a time. */
@@ -135,7 +135,7 @@ public final class ListenerRejections {
             return true;
         }
 
-        /** The call that threw was for another order of its keys, which a commit changes without writing any of them. */
+        /** The call that threw was for a new order of the keys. Such a commit writes none of them. */
         public synchronized void rejectOrder() {
             isOrderRejected = true;
         }
@@ -155,7 +155,7 @@ public final class ListenerRejections {
             rejecting.remove(this);
         }
 
-        /** Also ignores a call that is still running. */
+        /** Clears the keys, and ignores a call that throws later. */
         public synchronized void close() {
             isClosed = true;
             clear();
@@ -185,10 +185,6 @@ public final class ListenerRejections {
                             && namespaces.stream().map(SystemNamespaces::order).anyMatch(changed::equals)
                     ? byKey.values().stream().findFirst()
                     : Optional.empty();
-        }
-
-        private synchronized List<Rejection> listed() {
-            return newest(byKey.values());
         }
 
         private synchronized List<Rejection> all() {

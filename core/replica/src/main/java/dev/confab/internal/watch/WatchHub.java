@@ -220,7 +220,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
         faults = newFaults;
     }
 
-    /** Records there what later subscriptions reject. */
+    /** Sets where later subscriptions record the keys that they reject. */
     public void recordIn(ListenerRejections newRejections) {
         rejections = newRejections;
     }
@@ -229,7 +229,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
         return rejections;
     }
 
-    /** The values that count now for a subscription's subject. */
+    /** The current values of a subscription's namespace or layers. */
     Namespace values(Object subject) {
         return subject instanceof LayeredView view
                 ? view.present().values()
