@@ -15,6 +15,7 @@ import dev.confab.rollout.Step;
 import dev.confab.settings.Setting;
 import dev.confab.settings.Subject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -59,7 +60,7 @@ final class RequestFilterExampleTest {
 
     @Test
     void shouldAbortAValueThatFailsTheRequests() throws Exception {
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         try (Confab confab = Confab.startInMemory()) {
             Setting<Integer> status = confab.map("web").setting("status", Integer.class, 204);
             server.createContext("/", exchange -> {

@@ -40,7 +40,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 final class ClusterDirectoryTest {
 
+    @SuppressWarnings("TimeInStaticInitializer") // OpenSSL and the JDK judge the certificates by the real clock
     private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+
     private static final List<String> MEMBERS = List.of("10.0.0.1", "app.example.com-7700", "fd00--1", "operator");
 
     /** Keys take long to make, so each test gets a copy of these files. */
