@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Closes a node once. A node with {@code founders} must hand over its vote before its process ends, so it has a shutdown hook. With a hook, a second
+ * Closes a node once. A node with {@code founders} must hand over its vote before its process ends, so it has a shutdown hook. If a node has one, a second
  * caller waits for the first: the JVM halts as soon as the last hook returns. Thread-safe.
  */
 final class Closer {

@@ -67,10 +67,10 @@ final class EnvironmentStart {
     /** Starts the node or the client, and does not wait for others. */
     Confab start() {
         if (launcher == null) {
-            String errorRise = options.text(OptionTable.ERROR_RISE).orElse("");
-            var unused = RequestCheck.parse(errorRise); // fails before the node starts
+            Optional<RequestCheck> check =
+                    RequestCheck.parse(options.text(OptionTable.ERROR_RISE).orElse(""));
             return RequestCheck.configure(
-                    NodeLauncher.startInMemory(options.text("initial-values").orElse(""), List.of()), errorRise);
+                    NodeLauncher.startInMemory(options.text("initial-values").orElse(""), List.of()), check);
         }
         Confab confab = launcher.start(Confab::start);
         if (!confab.isClient()) { // one file may serve an application as a node and as a client

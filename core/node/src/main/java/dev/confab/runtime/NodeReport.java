@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param node its name
  * @param problem that of its {@link dev.confab.Status}
- * @param rejectedValues the first five values that its settings and beans reject at present
+ * @param rejectedValues the first five values that its settings, listeners and beans reject at present
  * @param rejectedValueCount how many they reject at present
  */
 public record NodeReport(

@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "set",
         description = "Seals a prefix to a public key, for good, or rotates its key. Asks first.",
         footer = {
+            "  confab sealing set prod/secrets shop/operator/secrets.pub",
             "  openssl genpkey -algorithm X25519 -out acme.key; openssl pkey -in acme.key -pubout -out acme.pub",
             "  confab sealing set prod/acme acme.pub"
         })

@@ -49,7 +49,7 @@ public final class NodeLauncher {
     private final String application;
     private final String node;
     private final @Nullable Duration readyWithin;
-    private final String errorRise;
+    private final Optional<RequestCheck> requestCheck;
     private final boolean hasFounders;
     private final Optional<ClientOptions> client;
 
@@ -60,8 +60,8 @@ public final class NodeLauncher {
         this.log = log;
         this.readyWithin = source.made("ready-within", () -> source.find("ready-within", Duration.class))
                 .orElse(null);
-        this.errorRise = source.text(OptionTable.ERROR_RISE).orElse("");
-        var unused = RequestCheck.parse(errorRise); // fails before the node starts
+        this.requestCheck =
+                RequestCheck.parse(source.text(OptionTable.ERROR_RISE).orElse(""));
         this.client = ClientProperties.find(source);
         this.hasFounders = client.isEmpty() && hasFounders(source);
         this.node = client.isPresent() ? readClient(client.get()) : readNode();
@@ -144,7 +144,7 @@ public final class NodeLauncher {
                     + " port and a disk, set confab.in-memory=true");
         }
         try {
-            return RequestCheck.configure(starter.apply(options()), errorRise);
+            return RequestCheck.configure(starter.apply(options()), requestCheck);
         } catch (PortInUseException e) {
             throw hasFounders ? e : NodePlace.explained(known(), e);
         }
@@ -156,7 +156,7 @@ public final class NodeLauncher {
      */
     public static boolean namesCluster(OptionSource source) {
         return ClientProperties.hasOthers(source)
-                || ClientProperties.isMeant(source)
+                || ClientProperties.hasUrlOrToken(source)
                 || hasFounders(source)
                 || source.flag("single", false);
     }

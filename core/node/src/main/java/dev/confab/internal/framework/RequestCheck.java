@@ -48,14 +48,13 @@ public record RequestCheck(double riseMax) {
         return Optional.of(new RequestCheck(Double.parseDouble(percent.group(1)) / 100));
     }
 
-    /** Gives that node the option's value, which counts once somebody reports requests. Throws as {@link #parse}. */
-    public static Confab configure(Confab confab, String text) {
+    /** Gives that node the option's value, which counts once somebody reports requests. */
+    public static Confab configure(Confab confab, Optional<RequestCheck> option) {
         NodeAccess.CONFAB
                 .get()
                 .instance(confab)
-                .limitErrorRise(parse(text)
-                        .map(check -> OptionalDouble.of(check.riseMax))
-                        .orElse(OptionalDouble.empty()));
+                .limitErrorRise(
+                        option.map(check -> OptionalDouble.of(check.riseMax)).orElse(OptionalDouble.empty()));
         return confab;
     }
 

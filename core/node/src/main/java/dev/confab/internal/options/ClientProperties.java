@@ -118,7 +118,7 @@ public final class ClientProperties {
     }
 
     /** Whether these options have a URL or a token of a client. */
-    public static boolean isMeant(OptionSource source) {
+    public static boolean hasUrlOrToken(OptionSource source) {
         return isSet(source, URL) || text(source, TOKEN_FILE).isPresent();
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class OptionTexts {
 
     /** In a value of a file, this stands for the file's directory, so that a directory of options and certificates can be copied. */
-    public static final String DIRECTORY = "${config.directory}";
+    private static final String DIRECTORY = "${config.directory}";
 
     static final String VARIABLE_PREFIX = "CONFAB_";
 
