@@ -36,8 +36,8 @@ final class EnvironmentStart {
         this.options = new TextOptions(own, environment, OptionTexts.ofProperties(file));
         own.refuseMistyped();
         if (!options.flag("enabled", true)) {
-            throw new IllegalArgumentException("confab.enabled is false, but Confab.startFromEnvironment() always"
-                    + " starts a node; to run without a cluster, set confab.in-memory=true instead");
+            throw new IllegalArgumentException("confab.enabled is false, as in the operator's file of confab init; set"
+                    + " CONFAB_CONFIG to a host's file. To run without a cluster, set confab.in-memory=true instead");
         }
         this.layers = options.text("namespace").map(this::readLayers);
         this.launcher = options.flag("in-memory", false) ? null : launcher();

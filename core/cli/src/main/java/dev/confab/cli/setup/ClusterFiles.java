@@ -22,6 +22,10 @@ record ClusterFiles(String cluster, String seeds, Authority authority) {
     static final String TOKEN = "console.token";
     static final String SECRETS_KEY = "secrets.key";
 
+    /** A service in the operator's shell would take a seed's place, with all rights and without a data directory. */
+    private static final String NO_APPLICATION =
+            "\n# For commands only: no application starts with this file.\nconfab.enabled=false\n";
+
     /** Voters and the operator share this name, so that a new voter needs no restart of the other nodes. */
     String voterName() {
         return "confab:" + cluster + ":voter";
@@ -45,7 +49,7 @@ record ClusterFiles(String cluster, String seeds, Authority authority) {
         all.put(AUTHORITY + "/" + SECRETS_KEY, secretsKey);
         all.put(OPERATOR + "/" + TOKEN, token);
         all.put(OPERATOR + "/secrets.pub", Pem.of(secrets.getPublic()));
-        ofMember(voterName(), null, "").forEach((name, text) -> all.put(OPERATOR + "/" + name, text));
+        ofMember(voterName(), null, NO_APPLICATION).forEach((name, text) -> all.put(OPERATOR + "/" + name, text));
         for (Host host : voters) {
             ofVoter(host, token, secretsKey).forEach((name, text) -> all.put(host.name() + "/" + name, text));
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.Confab;
 import dev.confab.cli.RefusedException;
 import dev.confab.fixtures.Programs;
 import dev.confab.format.ConfigFile;
@@ -127,6 +128,15 @@ final class ClusterDirectoryTest {
                         new NewDirectory(shop.resolveSibling("other")).write(files, ClusterDirectoryTest::unexpected))
                 .hasMessageContaining("nothing was written");
         assertThat(names(shop.resolve(".."))).containsExactly("shop");
+    }
+
+    @Test
+    void shouldStartNoServiceWithTheOperatorsFile() {
+        Map<String, String> environment = Map.of(
+                "CONFAB_CONFIG", shop.resolve("operator/confab.properties").toString(), "CONFAB_IN_MEMORY", "true");
+
+        assertThatThrownBy(() -> Confab.startFromEnvironment(environment).close())
+                .hasMessageContaining("a host's file");
     }
 
     @Test

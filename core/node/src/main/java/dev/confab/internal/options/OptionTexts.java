@@ -1,6 +1,7 @@
 package dev.confab.internal.options;
 
 import dev.confab.format.ConfigFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,6 +52,10 @@ public final class OptionTexts {
 
     /** Reads a file of options, and puts its directory in place of {@link #DIRECTORY}. Links are not followed: a mounted Secret replaces their target. */
     public static Map<String, String> read(Path file) {
+        if (Files.isDirectory(file)) {
+            throw new IllegalArgumentException(
+                    "expected a file of options, such as " + file.resolve("confab.properties") + ", found a directory");
+        }
         String directory = String.valueOf(file.toAbsolutePath().getParent());
         Map<String, String> properties = new LinkedHashMap<>();
         for (Map.Entry<String, String> entry : ConfigFile.read(file).entrySet()) {

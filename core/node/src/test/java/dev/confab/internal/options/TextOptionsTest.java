@@ -85,6 +85,13 @@ final class TextOptionsTest {
                 .withMessageContaining("comma");
     }
 
+    @Test
+    void shouldNameTheFileIfItIsGivenADirectory(@TempDir Path directory) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> OptionTexts.read(directory))
+                .withMessageContaining(directory.resolve("confab.properties").toString());
+    }
+
     private static TextOptions options(
             Map<String, String> own, Map<String, String> variables, Map<String, String> file) {
         return new TextOptions(

@@ -103,7 +103,7 @@ public final class ListenerRejections {
          */
         public void threw(Collection<String> keys, Function<String, @Nullable VersionedValue> values, Throwable cause) {
             String reason = "a listener threw " + cause.getClass().getName()
-                    + " (see the application's log); writing the key again repeats the call";
+                    + " (see the application's log); correct the value, or write it again to repeat the call";
             List<Rejection> rejections = keys.stream()
                     .limit(KEPT_MAX)
                     .map(key -> rejection(key, values.apply(key), reason))
