@@ -9,6 +9,7 @@ import dev.confab.Confab;
 import dev.confab.Freshness;
 import dev.confab.Overrides;
 import dev.confab.Recovery;
+import dev.confab.Requests;
 import dev.confab.access.Credential;
 import dev.confab.format.FormatLimits;
 import dev.confab.history.HistoryRange;
@@ -57,7 +58,7 @@ final class ClientMethodsTest {
 
     private static final Set<String> WORKING = methods("""
             Confab: as(String) awaitAtLeast awaitListeners awaitLive awaitReady check connection freshness head isClient
-            Confab: isServingBundle layered listenToConnection listenToRejections map metrics schema status toString token
+            Confab: isServingBundle layered listenToConnection listenToRejections map metrics requests schema status toString token
             Author: as force map name schema toString
             ConfigMap: as because bind bounded explain export exportFile get isSealed list listen name optional setting
             ConfigMap: flag force size toMap toString versioned within
@@ -65,7 +66,7 @@ final class ClientMethodsTest {
             LayeredMap: flag withLayers
             ConfigList: items records toString
             ConfigSchema: as because describe force ifRevision rule rules toString within
-            Setting: close get map onChange origin reading toString version
+            Setting: close follow get map onChange origin reading toString version
             Flag: close explain get onChange origin toString
             ConfabMetrics: prometheusText
             """);
@@ -83,16 +84,16 @@ final class ClientMethodsTest {
             ConfigSchema: breaches dryRun dryRunReplace remove replace set
             """);
 
-    /** They make or end an instance, which {@link ClientStartTest} covers. */
+    /** They make or end an instance, or depend on how it was made; {@link ClientStartTest} and {@code EnvironmentStartTest} cover them. */
     private static final Set<String> NOT_CALLED = methods("""
-            Confab: close start startInMemory
+            Confab: close layers start startFromEnvironment startInMemory
             Setting: of
             Flag: of
             """);
 
     /** What working methods return besides records and enums, and has no way back to the client. */
     private static final Set<Class<?>> PLAIN =
-            Set.of(Subscription.class, Rule.class, Freshness.class, Origin.class, FlagResult.class);
+            Set.of(Subscription.class, Rule.class, Freshness.class, Origin.class, FlagResult.class, Requests.class);
 
     @TempDir
     static Path home;
