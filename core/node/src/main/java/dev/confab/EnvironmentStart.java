@@ -2,6 +2,9 @@ package dev.confab;
 
 import dev.confab.internal.framework.NodeLauncher;
 import dev.confab.internal.framework.RequestCheck;
+import dev.confab.internal.gossip.transport.ShortLivedThread;
+import dev.confab.internal.node.Packaging;
+import dev.confab.internal.options.ClientProperties;
 import dev.confab.internal.options.LayerOptions;
 import dev.confab.internal.options.OptionTable;
 import dev.confab.internal.options.OptionTexts;
@@ -58,6 +61,10 @@ final class EnvironmentStart {
             throw new IllegalArgumentException("expected CONFAB_SEEDS, CONFAB_DISCOVERY, CONFAB_CLIENT_URL, or in"
                     + " CONFAB_CONFIG a file with such an option, as confab init writes it; found none. To run alone, set"
                     + " CONFAB_IN_MEMORY=true, or to keep the values CONFAB_SINGLE=true and CONFAB_DATA_DIRECTORY");
+        }
+        if (!ClientProperties.hasUrlOrToken(options)) {
+            Packaging.requireCore();
+            ShortLivedThread.preload("confab-start"); // on another core, which makes up for reading the options
         }
         String application =
                 layers.map(found -> found.path().get(found.path().size() - 1)).orElse("");
