@@ -124,7 +124,7 @@ public final class Layers {
                     "dev.confab.cli.notify",
                     Set.of("api", "api.message", "client", "http", "json", "proxy", "replica", "state", "text")),
             Map.entry("dev.confab.cli.read", Set.of("api", "api.message", "http", "json", "layers", "state", "text")),
-            Map.entry("dev.confab.cli.setup", Set.of("disk", "gossip.transport", "json", "text")),
+            Map.entry("dev.confab.cli.setup", Set.of("disk", "gossip.transport", "json", "options", "text")),
             Map.entry(
                     "dev.confab.cli.types",
                     Set.of(
