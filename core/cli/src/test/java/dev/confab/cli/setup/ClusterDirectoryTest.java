@@ -105,7 +105,7 @@ final class ClusterDirectoryTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(OS.WINDOWS) // has access lists in place of these modes
     void shouldLetOnlyTheOwnerUseTheFiles() {
         assertThat(MODES.values()).containsOnly("rwx------", "rw-------");
     }
@@ -204,7 +204,7 @@ final class ClusterDirectoryTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(OS.WINDOWS) // the recipe needs sh
     void shouldRenewWhatOpenSslIssued() throws IOException {
         needOpenSsl();
         String made = Programs.output("sh", "-ec", """
