@@ -19,6 +19,7 @@ const ADVICE = {
     'uncovered-value': 'Set a value that fits, instead of removing the key.',
     'pending-change': 'Correct the draft, or first end the other change under Pending or Rollouts.',
     'scheduled-overwrite': 'If that is outdated, cancel it under Pending.',
+    'key-spelling': 'Edit the key that is there already, or give the new one another name.',
     'namespace-name': 'Make the change in a namespace with a name like prod/orders.',
 };
 

@@ -154,14 +154,15 @@ final class ParentRulesTest {
         rule("prod", "name", "regex=[a-z]+");
         rule("prod", "ports[*]", "type=integer");
         rule("prod", "rule:range", "low <= high");
-        List<String> keys = List.of("pool-size", "poolSize", "name", "ports[0]", "low", "high", "free");
+        List<String> keys = List.of("pool-size", "name", "ports[0]", "low", "high", "free");
         List<String> values = List.of("1", "30", "50", "51", "abc", "");
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);
             Transaction parent = confab.transaction();
             Transaction child = confab.transaction();
+            String poolSize = random.nextBoolean() ? "pool-size" : "poolSize";
             for (int i = random.nextInt(3); i >= 0; i--) {
-                String key = keys.get(random.nextInt(keys.size()));
+                String key = keys.get(random.nextInt(keys.size())).replace("pool-size", poolSize);
                 String value = values.get(random.nextInt(values.size()));
                 parent = parent.put("prod", key, value);
                 child = child.put("prod/app" + seed, key, value);

@@ -218,7 +218,7 @@ final class OtherSpellingsTest {
                     .containsExactlyInAnyOrder("pool.max-size", "pool.max-*", "rule:pool");
 
             map.put("other", "1").join();
-            map.put("pool.min-size", "1").join();
+            map.force("key-spelling").put("pool.min-size", "1").join();
             map.importValues(Map.of("pool.maxSize", "5000", "other", "2"), ImportMode.MERGE)
                     .join();
             schema.set(MAX_SIZE, digits, order, Rule.parse("other", "type=integer"))

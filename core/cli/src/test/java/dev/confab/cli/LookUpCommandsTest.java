@@ -30,6 +30,7 @@ final class LookUpCommandsTest {
                 .put("look", "db.password", "hunter2")
                 .put("look/up", "pool.max-size", "20")
                 .put("look/up", "pool.maxSize", "30")
+                .force("key-spelling")
                 .put("look/up", "hosts[0]", "a")
                 .put("look/up", "db.url", "postgres://app:hunter2@Old-Db/x")
                 .put("lookalike", "db.host", "old-db")
@@ -42,7 +43,7 @@ final class LookUpCommandsTest {
         Ended ended = shop.run("explain", "look/up", "pool.max-size");
 
         assertThat(ended.out())
-                .containsPattern("look/up +20 +yes +\\d+ +\\S+Z +alice +OPS-1\nlook +10 +no ")
+                .containsPattern("look/up +20 +yes +\\d+ +\\S+Z +alice +OPS-1 \\(forced\\)\nlook +10 +no ")
                 .hasLineCount(3);
         assertThat(ended.err()).contains("also read pool.maxSize");
         assertThat(shop.run("explain", "look/up", "hosts[1]").err()).contains("none is used");

@@ -28,6 +28,7 @@ public final class Checks {
 
     private static final List<Check> ALL = List.of(
             new NamespaceNames(),
+            new SpellingCheck(),
             new ListCheck(),
             new TextCheck(),
             new ListEditCheck(),

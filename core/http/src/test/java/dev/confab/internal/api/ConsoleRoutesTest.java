@@ -155,7 +155,7 @@ final class ConsoleRoutesTest extends SharedCluster {
                     values.put(any(random, List.of("max-size", "maxSize", "code.")) + i, layer);
                     IntStream.range(0, random.nextInt(4)).forEach(at -> values.put("list" + i + "[" + at + "]", layer));
                 });
-                admin.send("PUT namespaces/" + layer + " " + Json.line(Map.of("values", values)))
+                admin.send("PUT namespaces/" + layer + "?force=key-spelling " + Json.line(Map.of("values", values)))
                         .is("200");
             }
             Map<String, String> paged = new TreeMap<>();

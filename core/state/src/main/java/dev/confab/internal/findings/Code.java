@@ -23,6 +23,7 @@ public enum Code {
     SCHEDULED_OVERWRITE,
     NAMESPACE_NAME,
     KEY_ORDER,
+    KEY_SPELLING,
     RULE_SPELLING,
     LOG_TIME,
     QUOTA,
@@ -31,6 +32,8 @@ public enum Code {
     NOT_BACKED_UP,
     NOT_CHECKED,
     YAML_BOOLEAN,
+    YAML_NUMBER,
+    SHELL_DEFAULT,
     MISSING_PROFILE,
     UNKNOWN_PROFILE,
     EMERGENCY_STEP,
@@ -45,7 +48,7 @@ public enum Code {
     /** Whether a node may refuse a request for it. The others are judged by the command line, or where a file is read. */
     boolean isOfNode() {
         return switch (this) {
-            case ABORTED_VALUE, YAML_BOOLEAN, MISSING_PROFILE, UNKNOWN_PROFILE -> false;
+            case ABORTED_VALUE, YAML_BOOLEAN, YAML_NUMBER, SHELL_DEFAULT, MISSING_PROFILE, UNKNOWN_PROFILE -> false;
             default -> true;
         };
     }
