@@ -245,7 +245,7 @@ public final class ConfigMap extends ConfigView {
      * @throws dev.confab.format.ConfigFormatException if the file is not well-formed, or would empty the namespace. Also,
      *     unless that code is {@linkplain #force(String, String...) forced}, if a profile seems mistyped ({@code unknown-profile}) or
      *     forgotten ({@code missing-profile}), or a new value is YAML's unquoted {@code on}, {@code off}, {@code yes} or {@code no}
-     *     ({@code yaml-boolean}); nothing was written
+     *     ({@code yaml-boolean}) or has a default as in a shell ({@code shell-default}); nothing was written
      * @throws IllegalArgumentException where its extension names no format, or it is to be merged and has later elements of a list that is
      *     there without the first
      * @throws IllegalStateException where the library that reads the format is missing; the message names it

@@ -31,12 +31,14 @@ public record Report(int exitCode, String text, String complaint, Map<String, ?>
         return with(rollouts.text(), rollouts.json());
     }
 
-    /** Adds lines to the complaint, and members to the JSON; warnings join those that it has. */
+    /** Adds lines to the complaint, and members to the JSON; warnings and findings join those that it has. */
     public Report with(String lines, Map<String, ?> members) {
         Map<String, Object> all = new LinkedHashMap<>(json);
         members.forEach((name, value) -> all.put(
                 name,
-                name.equals("warnings") && all.get(name) instanceof List<?> earlier && value instanceof List<?> later
+                (name.equals("warnings") || name.equals("findings"))
+                                && all.get(name) instanceof List<?> earlier
+                                && value instanceof List<?> later
                         ? Stream.concat(earlier.stream(), later.stream())
                                 .distinct()
                                 .toList()

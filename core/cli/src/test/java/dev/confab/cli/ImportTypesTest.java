@@ -39,7 +39,7 @@ final class ImportTypesTest {
         Ended ended = run("named/shop", file, "--profile", "p", "--force=yaml-boolean");
 
         assertThat(ended.exitCode()).isZero();
-        assertThat(ended.err()).containsOnlyOnce("reader: zip (an agent").contains("; mock (stored as text");
+        assertThat(ended.err()).containsOnlyOnce("reader: zip (an agent").containsOnlyOnce("mock (");
         assertThat(rules("named/shop")).isEmpty();
     }
 
@@ -108,7 +108,7 @@ final class ImportTypesTest {
         Ended plain = run("vault", "{pin: 987654, tls: false, mode: 076543}");
         Ended kept = run("vault", "{pin: 987654, tls: false}", "--keep-types");
 
-        assertThat(plain.err()).contains("reader: pin, tls (", "; mode (");
+        assertThat(plain.err()).contains("reader: pin, tls (", "date of mode (line 1)");
         assertThat(rules("vault")).containsExactly("pin", "tls");
         assertThat(List.of(plain, kept, values("vault")).toString()).doesNotContain("987654", "76543");
 

@@ -68,6 +68,44 @@ final class RefusedInputTest {
     }
 
     @Test
+    void shouldListTheFindingsOfAFileInADryRun() {
+        node.map("prod/a").put("host", "db").join();
+        git.write("prod/a.yml", "host: ${HOST:-localhost}\nmode: off\numask: 0640" + PRODUCTION + "host: db");
+        String command = "import prod/a ~/config/prod/a.yml --dry-run --json";
+
+        for (String each : List.of(command, command + " --keep-types", "plan ~/config --json")) {
+            Ended refused = git.run(each);
+            assertThat(refused.exitCode()).isOne();
+            assertThat(refused.out())
+                    .contains("\"accepted\":false")
+                    .containsOnlyOnce("\"code\":\"missing-profile\"")
+                    .containsOnlyOnce("\"code\":\"yaml-boolean\"")
+                    .containsOnlyOnce("\"code\":\"shell-default\"");
+
+            Ended forced = git.run(each + " --force=missing-profile,yaml-boolean,shell-default");
+            assertThat(forced.exitCode()).isZero();
+            assertThat(forced.out()).contains("\"code\":\"yaml-number\"");
+        }
+        assertThat(git.run(command + " --profile prodution").out()).contains("\"code\":\"unknown-profile\"");
+        assertThat(node.map("prod/a").toMap()).containsOnlyKeys("host");
+    }
+
+    @Test
+    void shouldRefuseAFileThatReplacesAKeyByOneWithOtherNumbers() {
+        node.map("prod/a").put("ip-1-11", "3").join();
+        git.write("prod/a.yml", "ip-11-1: 5");
+        String command = "import prod/a ~/config/prod/a.yml --yes";
+
+        for (String each : List.of(command, command + " --keep-types", "plan ~/config")) {
+            assertRefused(each, "replaces ip-1-11");
+        }
+        assertRefused("put prod/a ip_1_11 4", "--force=key-spelling");
+        git.run("plan ~/config --out ~/plan.json --force=key-spelling");
+        assertRefused("apply ~/plan.json", "--force=key-spelling");
+        assertThat(git.run("apply ~/plan.json --force=key-spelling").exitCode()).isZero();
+    }
+
+    @Test
     void shouldRefuseAPlanWithAnUnquotedOff() {
         git.write("prod/a.yml", "mock.enabled: off");
 
@@ -135,6 +173,9 @@ final class RefusedInputTest {
         assertRefused("seal prod/a --values ~/config/a.yml", "--force=yaml-boolean");
         assertThat(git.run(command + " --force").exitCode()).isZero();
         assertThat(git.run(command).exitCode()).as("it may be unchanged").isZero();
+
+        git.write("a.properties", "host=${HOST:-localhost}");
+        assertRefused("seal prod/a --values ~/config/a.properties", "--force=shell-default");
 
         git.write("a.yml", "mode: on");
         assertRefused(command + " --key-file ~/a.key", "--force=yaml-boolean");

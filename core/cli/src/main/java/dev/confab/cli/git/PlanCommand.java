@@ -142,7 +142,7 @@ public final class PlanCommand extends ClusterCommand {
                 throw refusal(cluster, view, FileRefusals.lines(view.refusals(), ofFiles));
             }
             try {
-                DryRunView dryRun = fileRefusals.addTo(dryRun(cluster, view), ofFiles);
+                DryRunView dryRun = fileRefusals.addTo(dryRun(cluster, view));
                 warn(cluster, view);
                 dryRun.warnings().forEach(program()::warn);
                 if (dryRun.refusal().isPresent()) {
@@ -150,7 +150,7 @@ public final class PlanCommand extends ClusterCommand {
                 } else if (out != null) {
                     PlanFile.write(view, out);
                 }
-                return report(view, dryRun);
+                return report(view, dryRun).withFindings(fileRefusals.findings());
             } catch (Problem e) {
                 if (!Written.isConflict(e) || attempt == Approval.ATTEMPTS_MAX) {
                     throw e;

@@ -20,6 +20,7 @@ import dev.confab.internal.api.message.WriteMessages.TransactionBody;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.api.plan.OrderChange;
 import dev.confab.internal.format.ForeignContent;
+import dev.confab.internal.format.ForeignNotation;
 import dev.confab.internal.text.ValueSyntax;
 import dev.confab.internal.write.ClientLists;
 import java.nio.file.Path;
@@ -160,7 +161,7 @@ final class ListPutCommand extends NamespaceWriteCommand {
             throw new RefusedException(from + " has no list " + name + "; nothing was written");
         }
         values.forEach((key, value) ->
-                ForeignContent.valueWarning(from.toString(), key, value).ifPresent(program()::warn));
+                ForeignNotation.cipherWarning(from.toString(), key, value).ifPresent(program()::warn));
         return values;
     }
 }

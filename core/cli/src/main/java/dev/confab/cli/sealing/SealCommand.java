@@ -14,6 +14,7 @@ import dev.confab.internal.findings.Code;
 import dev.confab.internal.findings.Force;
 import dev.confab.internal.format.FileFault;
 import dev.confab.internal.format.ForeignContent;
+import dev.confab.internal.format.ForeignNotation;
 import dev.confab.internal.format.ParsedFile;
 import dev.confab.internal.json.Json;
 import dev.confab.internal.layers.LayerList;
@@ -126,7 +127,7 @@ public final class SealCommand extends ProgramCommand {
 
     private Report sealValue(PublicSealKey sealTo, String name) {
         String value = value(name);
-        ForeignContent.valueWarning(namespace, name, value).ifPresent(program()::warn);
+        ForeignNotation.cipherWarning(namespace, name, value).ifPresent(program()::warn);
         Sealer sealer = sealer(sealTo);
         String sealed = sealer.seal(name, value);
         sealer.requireAllSealed(rules);
@@ -158,8 +159,8 @@ public final class SealCommand extends ProgramCommand {
         byte[] before = TextInput.bytes(source, program().console().in());
         byte[] after = sealedBytes(sealer, TextInput.name(source), before, its);
         sealer.requireAllSealed(rules);
+        checkForeignValues(ParsedFile.read(TextInput.name(source), before, its));
         if (its == ConfigFormat.YAML) {
-            requireNoYamlBoolean(ParsedFile.read(TextInput.name(source), before, its));
             sealer.warnOfComments(after);
         }
         if (TextInput.isStandardInput(source)) {
@@ -173,8 +174,8 @@ public final class SealCommand extends ProgramCommand {
     }
 
     /** Once they are sealed, no plan or file source can see them. */
-    private void requireNoYamlBoolean(ParsedFile file) {
-        List<FileFault> faults = file.allBooleans()
+    private void checkForeignValues(ParsedFile file) {
+        List<FileFault> faults = file.allForeignValues()
                 .faults(namespace, layer -> Schema.read(new TreeMap<>(rules.getOrDefault(layer, Map.of()))));
         List<FileFault> refusals = FileFault.refusals(faults, force.get(), program()::warn);
         if (!refusals.isEmpty()) {
@@ -187,10 +188,7 @@ public final class SealCommand extends ProgramCommand {
         BinaryOperator<String> seal = its == ConfigFormat.PROPERTIES ? sealer::sealProperty : sealer::seal;
         ForeignContent.fileWarning(name, bytes).ifPresent(program()::warn);
         try {
-            return ConfigFile.replaceValues(name, bytes, its, (each, value) -> {
-                ForeignContent.valueWarning(name, each, value).ifPresent(program()::warn);
-                return seal.apply(each, value);
-            });
+            return ConfigFile.replaceValues(name, bytes, its, seal);
         } catch (ConfigFormatException e) {
             String place = e.line() == 0 ? e.source() : e.source() + ":" + e.line() + ":" + e.column();
             throw new RefusedException(place + ": " + e.reason() + "; fix the file, nothing was sealed");

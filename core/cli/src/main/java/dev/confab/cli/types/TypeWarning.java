@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The one warning of an import about keys whose meaning depends on the reader. It shows no value. */
+/** The one warning of an import about keys whose type an agent would change. It shows no value. */
 final class TypeWarning {
     static final int KEYS_PER_CAUSE_MAX = 200;
 
@@ -20,8 +20,6 @@ final class TypeWarning {
         NO_RULE("an agent would write another type; add --keep-types to keep that of the file"),
         QUOTED("an agent would drop the quotes; add --keep-types if it must stay text,"
                 + " but not for a file of confab export, which quotes everything"),
-        NOTATION("stored as text, which Spring Boot or another YAML parser would have converted;"
-                + " write true, false or a plain decimal number, or quote it"),
         NO_VALUE("null and {} become the empty text; remove the key, or write \"\" or []"),
         DOTTED_NAME("an agent would nest the name at its dots; to keep them, write it as \"[a.b]\""),
         OTHER_RULE("an agent would write another type, and --keep-types can add no rule for it;"
@@ -72,7 +70,7 @@ final class TypeWarning {
     /** @param ofLoss the cause if a rule could keep the type, but none of these does */
     private static Optional<Cause> causeOf(TypedValue value, LayerSchemas schemas, Cause ofLoss) {
         return switch (value.type()) {
-            case YAML_NOTATION -> Optional.of(Cause.NOTATION);
+            case YAML_NOTATION -> Optional.empty(); // the file's own check names it, in plans too
             case NULL, EMPTY_MAP -> Optional.of(Cause.NO_VALUE);
             default -> schemas.keeps(value) ? Optional.empty() : Optional.of(ofLoss);
         };

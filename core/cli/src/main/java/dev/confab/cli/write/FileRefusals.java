@@ -19,11 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The refusals that a command finds in its files, and a node cannot see: YAML's booleans, and forgotten or unknown profiles. */
+/** The refusals that a command finds in its files, and a node cannot see: foreign notations, and forgotten or unknown profiles. Confined to its thread. */
 public final class FileRefusals {
 
     private final ClusterClient cluster;
     private final Force force;
+    private List<Finding> refusals = List.of();
+    private List<Finding> findings = List.of();
 
     /** What the force overrules is printed as a warning. */
     public FileRefusals(ClusterClient cluster, Force force) {
@@ -41,26 +43,32 @@ public final class FileRefusals {
                 faults.addAll(check.faults(namespace, ImportMode.REPLACE, stored, key -> !changed.contains(key)));
             }
         });
-        return refusals(faults);
+        return judge(faults);
     }
 
-    /** Throws a {@link BreakingWriteException} if the import has a refusal. */
-    void requireNone(ImportedFile file, String namespace, ImportMode mode) {
+    /** Throws a {@link BreakingWriteException} if the import has a refusal, unless it is a dry run. */
+    void checkImport(ImportedFile file, String namespace, ImportMode mode, boolean isDryRun) {
         List<FileFault> faults = new ArrayList<>(file.profileFaults());
         if (!file.check().isEmpty()) {
             cluster.trySync(); // a lagging node may not know of a rule or a value
             faults.addAll(file.check().faults(namespace, mode, new ClusterValues(cluster, Map.of())));
         }
-        List<Finding> refusals = refusals(faults);
-        if (!refusals.isEmpty()) {
+        if (!judge(faults).isEmpty() && !isDryRun) {
             throw new BreakingWriteException(refusals);
         }
     }
 
-    private List<Finding> refusals(List<FileFault> faults) {
-        return FileFault.refusals(faults, force, cluster.program()::warn).stream()
+    private List<Finding> judge(List<FileFault> faults) {
+        findings = faults.stream().map(FileFault::finding).toList();
+        refusals = FileFault.refusals(faults, force, cluster.program()::warn).stream()
                 .map(FileFault::finding)
                 .toList();
+        return refusals;
+    }
+
+    /** The refusals of the last check, or its warnings if it had none. */
+    public List<Finding> findings() {
+        return refusals.isEmpty() ? findings : refusals;
     }
 
     /** Returns the lines of other refusals, followed by those of the findings. */
@@ -74,8 +82,8 @@ public final class FileRefusals {
                         .toList();
     }
 
-    /** Returns the dry run as if the node had found these refusals too. Prints them if it is refused for more than findings. */
-    public DryRunView addTo(DryRunView dryRun, List<Finding> refusals) {
+    /** Returns the dry run as if the node had found the refusals of the last check too. Prints them if it is refused for more than findings. */
+    public DryRunView addTo(DryRunView dryRun) {
         Optional<Problem> ofNode = dryRun.refusal().map(Problem::read);
         if (refusals.isEmpty()) {
             return dryRun;

@@ -87,17 +87,21 @@ public final class ImportCommand extends NamespaceWriteCommand {
             requireNoSeal(cluster);
         }
         ImportedFile imported = read();
-        new FileRefusals(cluster, force.get())
-                .requireNone(imported, namespace, isReplacing ? ImportMode.REPLACE : ImportMode.MERGE);
+        FileRefusals ofFile = new FileRefusals(cluster, force.get());
+        ofFile.checkImport(imported, namespace, isReplacing ? ImportMode.REPLACE : ImportMode.MERGE, isDryRun);
+        return importFile(cluster, imported, ofFile).withFindings(ofFile.findings());
+    }
+
+    private Report importFile(ClusterClient cluster, ImportedFile imported, FileRefusals ofFile) {
         Map<String, String> values = imported.values();
         SealedOption.warnOfSealedTexts(cluster, namespace, values);
         warnOfTemporaryValues(cluster, values);
         Map<String, ?> dropped = isKeepingComments ? Map.of() : warnOfLostComments(cluster, imported);
         if (isKeepingTypes || isKeepingComments || mustCompareSealedValues(cluster)) {
-            return importWithRules(cluster, imported).with("", dropped);
+            return importWithRules(cluster, imported, ofFile).with("", dropped);
         }
         imported.warnOfLostTypes(cluster, namespace);
-        return importValues(cluster, values).with("", dropped);
+        return importValues(cluster, values, ofFile).with("", dropped);
     }
 
     /** Sealing gives a new text each time, so the node could not recognize a value that a step took away. */
@@ -133,12 +137,12 @@ public final class ImportCommand extends NamespaceWriteCommand {
         return Json.object("droppedComments", comments.count());
     }
 
-    private Report importValues(ClusterClient cluster, Map<String, String> values) {
+    private Report importValues(ClusterClient cluster, Map<String, String> values, FileRefusals ofFile) {
         ClusterClient.Outgoing outgoing = cluster.sealIfNeeded(namespace, values, isReplacing);
         ApiRequest write = inNamespace(isReplacing ? "PUT" : "PATCH", "namespaces")
                 .withBody(new ImportBody(outgoing.checked(isDryRun)));
         if (isDryRun) {
-            return DryRunReport.of(cluster.program(), cluster.dryRun(write), outgoing.refusal());
+            return DryRunReport.of(cluster.program(), ofFile.addTo(cluster.dryRun(write)), outgoing.refusal());
         }
         if (!isReplacing) {
             approval.limitToNamedKeys();
@@ -152,7 +156,7 @@ public final class ImportCommand extends NamespaceWriteCommand {
     }
 
     /** The rules depend on what was read, so after a conflict it starts again, unless a person has approved them. */
-    private Report importWithRules(ClusterClient cluster, ImportedFile imported) {
+    private Report importWithRules(ClusterClient cluster, ImportedFile imported, FileRefusals ofFile) {
         for (int attempt = 1; ; attempt++) {
             if (!isDryRun) {
                 cluster.sync(); // what a lagging node has would end in a conflict
@@ -164,7 +168,7 @@ public final class ImportCommand extends NamespaceWriteCommand {
                 planned.comments().ifPresent(this::summarize);
             }
             try {
-                return write(cluster, planned, imported.values())
+                return write(cluster, planned, imported.values(), ofFile)
                         .with("", planned.comments().map(CommentRules::json).orElse(Map.of()));
             } catch (Problem e) {
                 if (!Written.isConflict(e)) {
@@ -195,11 +199,12 @@ public final class ImportCommand extends NamespaceWriteCommand {
         }
     }
 
-    private Report write(ClusterClient cluster, ImportWithRules planned, Map<String, String> values) {
+    private Report write(
+            ClusterClient cluster, ImportWithRules planned, Map<String, String> values, FileRefusals ofFile) {
         ClusterClient.Outgoing outgoing = planned.outgoing();
         ApiRequest write = withOptions(planned.request(outgoing.checked(isDryRun)));
         if (isDryRun) {
-            DryRunView dryRun = cluster.dryRun(write);
+            DryRunView dryRun = ofFile.addTo(cluster.dryRun(write));
             return DryRunReport.of(cluster.program(), dryRun, outgoing.refusal())
                     .with("", changesAndRules(dryRun.differences()));
         }
@@ -244,8 +249,6 @@ public final class ImportCommand extends NamespaceWriteCommand {
         ParsedFile parsed = ParsedFile.readLeniently(file.toString(), text, its, program()::warn);
         ImportedFile imported = ImportedFile.of(name, parsed, its, profiles);
         Map<String, String> values = imported.values();
-        values.forEach(
-                (key, value) -> ForeignContent.valueWarning(name, key, value).ifPresent(program()::warn));
         parsed.groupWarning(profiles).ifPresent(program()::warn);
         if (!profiles.isEmpty() && parsed.hasProfileDocuments()) {
             ProfileOrder.warning(parsed.values(List.of()), values).ifPresent(program()::warn);

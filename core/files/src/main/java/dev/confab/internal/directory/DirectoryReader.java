@@ -4,11 +4,13 @@ import dev.confab.format.ConfigFile;
 import dev.confab.format.ConfigFormat;
 import dev.confab.format.ConfigFormatException;
 import dev.confab.format.FormatLimits;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.format.FileFault;
 import dev.confab.internal.format.FileProfiles;
 import dev.confab.internal.format.FileWriteCheck;
 import dev.confab.internal.format.ForeignContent;
 import dev.confab.internal.format.ParsedFile;
+import dev.confab.internal.schema.Schema;
 import dev.confab.internal.text.Escapes;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -48,7 +50,7 @@ final class DirectoryReader {
         this.knownProfiles = path == null ? FileProfiles.ofAllFiles() : FileProfiles.ofSomeFiles();
     }
 
-    /** @param isForCluster whether a profile that may be mistyped is a fault, and not only warned of */
+    /** @param isForCluster whether its faults are left to the checks of a write, and not only warned of */
     ConfigDirectory read(boolean isForCluster) {
         for (Path file : ConfigDirectory.files(directory)) {
             try {
@@ -71,7 +73,16 @@ final class DirectoryReader {
                     .forEach(profile ->
                             warn.accept("no document is for the profile " + profile + ", so it changes no value"));
         }
+        if (!isForCluster) {
+            read.checks()
+                    .forEach((namespace, check) ->
+                            FileFault.refusals(check.faults(namespace, this::schema), Force.ALL, warn));
+        }
         return new ConfigDirectory(read.values(), read.rules(), read.checks(), faults);
+    }
+
+    private Schema schema(String namespace) {
+        return Schema.of(read.rules().getOrDefault(namespace, List.of()));
     }
 
     private void visit(Path file) {
@@ -145,8 +156,6 @@ final class DirectoryReader {
             warn.accept(file + " has documents for " + String.join(", ", known)
                     + ", and there is no --profile to choose them");
         }
-        values.forEach((key, value) ->
-                ForeignContent.valueWarning(file.toString(), key, value).ifPresent(warn));
         return values;
     }
 }

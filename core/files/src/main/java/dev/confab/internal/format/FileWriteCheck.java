@@ -1,32 +1,39 @@
 package dev.confab.internal.format;
 
+import dev.confab.internal.schema.Schema;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.model.ImportMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Checks the write of one file for {@link YamlBooleans} and for a {@linkplain UnusedDocuments forgotten profile}. Plans, imports and file
+ * Checks the write of one file for {@link ForeignValues} and for a {@linkplain UnusedDocuments forgotten profile}. Plans, imports and file
  * sources all use it; get it from {@link ParsedFile#check}. Immutable.
  */
 public final class FileWriteCheck {
 
     private final Map<String, String> values;
-    private final YamlBooleans booleans;
+    private final ForeignValues foreign;
     private final UnusedDocuments unused;
 
-    FileWriteCheck(Map<String, String> values, YamlBooleans booleans, UnusedDocuments unused) {
+    FileWriteCheck(Map<String, String> values, ForeignValues foreign, UnusedDocuments unused) {
         this.values = values;
-        this.booleans = booleans;
+        this.foreign = foreign;
         this.unused = unused;
     }
 
     /** Whether it finds nothing, whatever is stored. */
     public boolean isEmpty() {
-        return booleans.isEmpty() && unused.isEmpty();
+        return foreign.isEmpty() && unused.isEmpty();
+    }
+
+    /** The faults of the file if nothing is stored. */
+    public List<FileFault> faults(String namespace, Function<String, Schema> schemas) {
+        return foreign.faults(namespace, schemas);
     }
 
     /** The faults of a write of the whole file. */
@@ -48,7 +55,7 @@ public final class FileWriteCheck {
                 mode == ImportMode.REPLACE ? stored.keys() : KeyGroups.replaced(values.keySet(), stored.keys());
         Predicate<String> isWritten = key -> (values.containsKey(key) || replaced.contains(key)) && !isLeft.test(key);
         List<FileFault> faults = new ArrayList<>(unused.faults(values, stored, isWritten));
-        faults.addAll(booleans.faults(values, stored, isWritten, cluster::schema));
+        faults.addAll(foreign.faults(values, stored, isWritten, cluster::schema));
         return faults;
     }
 }

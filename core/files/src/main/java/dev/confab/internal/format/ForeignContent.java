@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Warnings about files and values that only another configuration system understands. They show no value. */
+/** Warnings about files that only another configuration system understands. {@link ForeignNotation} has those about values. */
 public final class ForeignContent {
 
     /** Ends a message with the page of the guide. */
@@ -62,14 +62,6 @@ public final class ForeignContent {
                 .map(export -> name + " looks like " + export.what()
                         + ", which Confab does not unwrap, so an application would not find its keys; "
                         + export.advice());
-    }
-
-    /** Recognizes a value that a Config Server would have decrypted. */
-    public static Optional<String> valueWarning(String name, String key, String value) {
-        return value.startsWith("{cipher}")
-                ? Optional.of(key + " in " + name
-                        + " is encrypted for Spring Cloud Config, which Confab does not decrypt" + SEE_GUIDE)
-                : Optional.empty();
     }
 
     private static String member(String name) {

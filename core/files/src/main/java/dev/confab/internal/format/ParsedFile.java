@@ -76,7 +76,7 @@ public final class ParsedFile {
         Map<String, Scalar> scalars = ProfileFilter.scalars(source, documents, new LinkedHashSet<>(profiles));
         return new FileWriteCheck(
                 values(profiles),
-                new YamlBooleans(name, scalars.entrySet()),
+                new ForeignValues(name, scalars.entrySet()),
                 profiles.isEmpty() ? unusedDocuments(name) : new UnusedDocuments(name, List.of(), Set.of()));
     }
 
@@ -87,8 +87,8 @@ public final class ParsedFile {
     }
 
     /** Those of the documents of all profiles. */
-    public YamlBooleans allBooleans() {
-        return new YamlBooleans(
+    public ForeignValues allForeignValues() {
+        return new ForeignValues(
                 source.name(),
                 documents.stream()
                         .flatMap(document -> document.values().entrySet().stream())

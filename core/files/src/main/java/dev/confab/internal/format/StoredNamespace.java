@@ -2,8 +2,8 @@ package dev.confab.internal.format;
 
 import dev.confab.internal.state.seal.SealedText;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The values of one namespace, for comparing them with those of a file. Confined to one thread. */
 final class StoredNamespace {
@@ -40,11 +40,19 @@ final class StoredNamespace {
         if (text == null) {
             return Match.OTHER;
         }
-        Optional<String> comparable = SealedText.isSealed(text) && !SealedText.isSealed(value)
-                ? cluster.open(name, key, text)
-                : Optional.of(text);
-        return comparable
-                .map(stored -> stored.equals(value) ? Match.SAME : Match.OTHER)
-                .orElse(Match.UNKNOWN);
+        String stored = SealedText.isSealed(value) ? text : plaintext(key);
+        if (stored == null) {
+            return Match.UNKNOWN;
+        }
+        return stored.equals(value) ? Match.SAME : Match.OTHER;
+    }
+
+    /** Null if the key is missing, or sealed and cannot be opened. */
+    @Nullable
+    String plaintext(String key) {
+        String text = texts.get(key);
+        return text != null && SealedText.isSealed(text)
+                ? cluster.open(name, key, text).orElse(null)
+                : text;
     }
 }
