@@ -7,7 +7,6 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -106,14 +105,13 @@ final class DirectivePasswordsTest {
 
     @Test
     @Tag("slow")
-    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void shouldTakeLinearTime() {
         for (String piece :
                 List.of(" ", "a", "- ", "a ", "token ", "token is a ", "token on ", "stats ", "=\"a", "pw:\n")) {
-            assertThat(DirectivePasswords.masked("\n" + piece.repeat((1 << 18) / piece.length())))
-                    .startsWith("\n");
-            assertThat(DirectivePasswords.maskedLine("--token x" + piece.repeat((1 << 18) / piece.length())))
-                    .startsWith("--token <hidden>");
+            Growth.assertLinear(piece, text -> {
+                assertThat(DirectivePasswords.masked("\n" + text)).startsWith("\n");
+                assertThat(DirectivePasswords.maskedLine("--token x" + text)).startsWith("--token <hidden>");
+            });
         }
     }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class PasswordsTest {
 
@@ -112,7 +111,6 @@ class PasswordsTest {
     }
 
     @Test
-    @Timeout(120)
     @Tag("slow")
     void shouldTakeLinearTime() {
         for (String part : List.of(
@@ -137,11 +135,11 @@ class PasswordsTest {
                 "a:",
                 ",a:b@c:1",
                 "redis://")) {
-            assertThat(Passwords.masked("x" + part.repeat(500_000 / part.length()) + "=1"))
-                    .startsWith("x");
-            String text = "x" + part.repeat(500_000 / part.length());
-            assertThat(Passwords.inMessage(text) + Passwords.shown("addresses", text))
-                    .startsWith("x");
+            Growth.assertLinear(part, text -> {
+                assertThat(Passwords.masked("x" + text + "=1")).startsWith("x");
+                assertThat(Passwords.inMessage("x" + text) + Passwords.shown("addresses", "x" + text))
+                        .startsWith("x");
+            });
         }
     }
 
