@@ -17,7 +17,7 @@ const classPath =
         built,
         fs.readdirSync(built).find((name) => name.endsWith('-cli.jar')),
     );
-const JAVA = ['-Xmx256m', '-XX:TieredStopAtLevel=1', '-cp', classPath];
+const JAVA = ['-Xmx256m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', classPath];
 const MAIN = 'dev.confab.cli.Main';
 
 /** Below the ports that the system gives to connections. */
