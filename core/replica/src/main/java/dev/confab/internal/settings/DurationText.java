@@ -4,12 +4,18 @@ import dev.confab.internal.schema.Durations;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Durations as people write them: {@code 300ms}, {@code 1h30m}, {@code 1.5s}, {@code -5s}, and all that {@link Duration#parse} reads. */
+/** Durations as people write them: {@code 300ms}, {@code 1h30m}, {@code 1.5s}, {@code -5s}, {@code 2 seconds}, and all that {@link Duration#parse} reads. */
 final class DurationText {
 
     private static final int CHARS_MAX = 200;
+
+    /** The units as HOCON and Dropwizard write them out. */
+    private static final Pattern WORD =
+            Pattern.compile("(?<![a-z])(?:(nano|micro|milli)(?:second)?|second|min(?:ute)?|hour|day)s?(?![a-z])");
 
     private DurationText() {}
 
@@ -23,11 +29,16 @@ final class DurationText {
             if (stripped.charAt(from) == 'P' || stripped.charAt(from) == 'p') {
                 return Duration.parse(stripped);
             }
-            Duration sum = ofNanos(Durations.ofUnits(stripped, from));
+            Duration sum = ofNanos(Durations.ofUnits(WORD.matcher(stripped).replaceAll(DurationText::unit), from));
             return stripped.startsWith("-") ? sum.negated() : sum;
         } catch (DateTimeException | ArithmeticException e) {
             throw expected(e);
         }
+    }
+
+    private static String unit(MatchResult word) {
+        String letter = word.group().startsWith("micro") ? "u" : word.group().substring(0, 1);
+        return word.group(1) == null ? letter : letter + "s";
     }
 
     private static Duration ofNanos(@Nullable BigDecimal nanos) {

@@ -231,7 +231,8 @@ final class ScalarTypes {
                     + " characters, came " + text.length());
         }
         try {
-            return Pattern.compile(text);
+            // A block of YAML ends with a line break. A blank may be meant.
+            return Pattern.compile(text.replaceFirst("[\\r\\n]+\\z", ""));
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
                     "expected a regular expression: " + e.getDescription() + " at index " + e.getIndex(), e);

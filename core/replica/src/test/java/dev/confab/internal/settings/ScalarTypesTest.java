@@ -60,6 +60,7 @@ class ScalarTypesTest {
         assertThat(decode(UUID.class, "123E4567-e89b-12d3-a456-426614174000"))
                 .isEqualTo(UUID.fromString("123e4567-e89b-12d3-a456-426614174000"));
         assertThat(decode(Pattern.class, "a+b").matcher("aab").matches()).isTrue();
+        assertThat(decode(Pattern.class, " a+ \r\n").pattern()).isEqualTo(" a+ ");
         assertThat(decode(Path.class, " /var/lib ")).isEqualTo(Path.of("/var/lib"));
         assertThat(decode(ByteSize.class, "10MiB")).isEqualTo(new ByteSize(10 << 20));
     }
@@ -82,6 +83,12 @@ class ScalarTypesTest {
         "10µs, PT0.00001S",
         "7ns, PT0.000000007S",
         "1.5s, PT1.5S",
+        "2 seconds, PT2S",
+        "1 hour 5 minutes, PT1H5M",
+        "3mins, PT3M",
+        "1 day, PT24H",
+        "20 millis, PT0.02S",
+        "1 millisecond 2 microseconds 3 nanos, PT0.001002003S",
         "0s, PT0S",
         "-5s, PT-5S",
         "PT0.3S, PT0.3S",
@@ -101,6 +108,8 @@ class ScalarTypesTest {
                 "300",
                 "ms",
                 "5 parsecs",
+                "2 months",
+                "2 secondly",
                 "5S",
                 "30m1h",
                 "1s1s",
