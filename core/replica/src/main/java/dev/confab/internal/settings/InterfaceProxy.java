@@ -94,6 +94,9 @@ final class InterfaceProxy implements InvocationHandler {
     static Maker maker(Class<?> type, List<String> names) throws IllegalAccessException {
         Map<String, MethodHandle> defaults = new HashMap<>();
         for (Method method : type.getMethods()) {
+            if (method.isBridge() && method.getParameterCount() == 0) {
+                continue; // it has the name of the method that it calls
+            }
             if (method.isDefault()) {
                 Class<?> owner = method.getDeclaringClass();
                 defaults.put(signature(method), lookupIn(owner).unreflectSpecial(method, owner));

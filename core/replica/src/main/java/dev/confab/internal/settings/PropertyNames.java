@@ -17,6 +17,9 @@ final class PropertyNames {
     /** Seven characters of Base64. A word in lower case is rather part of a name in backticks, such as {@code read-timeout}. */
     private static final Pattern VALUE_CLASS_SUFFIX = Pattern.compile("(?<=.)-(?![a-z-]+$)[\\w-]{7}$");
 
+    static final String VALUE_CLASS_ADVICE =
+            "a Kotlin value class cannot be bound; declare a type such as Int or java.time.Duration";
+
     private PropertyNames() {}
 
     /**

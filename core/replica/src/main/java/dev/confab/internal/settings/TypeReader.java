@@ -15,13 +15,13 @@ import java.lang.reflect.Type;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +70,9 @@ final class TypeReader {
             return problem(
                     where + " must be a record or an interface of the application without type parameters, or a type"
                             + " with a decoder, was " + type.getName()
-                            + (isKotlinClass(type) ? "; annotate a data class with @JvmRecord" : ""));
+                            + (isKotlinClass(type) && !type.isInterface() && !type.isRecord()
+                                    ? "; annotate a data class with @JvmRecord"
+                                    : ""));
         }
         if (type.isSealed() || type.isHidden()) {
             return problem(where + " is sealed or hidden, so that nobody can implement it");
@@ -95,10 +97,8 @@ final class TypeReader {
     }
 
     private static boolean isKotlinClass(Class<?> type) {
-        return !type.isInterface()
-                && !type.isRecord()
-                && Arrays.stream(type.getAnnotations())
-                        .anyMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"));
+        return Arrays.stream(type.getAnnotations())
+                .anyMatch(each -> each.annotationType().getName().equals("kotlin.Metadata"));
     }
 
     private ComponentReader record(Class<?> type, String where, boolean isGiven) throws IllegalAccessException {
@@ -106,6 +106,7 @@ final class TypeReader {
         Constructor<?> constructor = canonical(type, parts);
         Object own = isGiven ? null : ownInstance(type, where);
         List<BoundType.Component> found = new ArrayList<>();
+        int position = 0;
         for (RecordComponent part : parts) {
             String name = where + "." + part.getName();
             Method accessor = part.getAccessor();
@@ -115,11 +116,24 @@ final class TypeReader {
             boolean hasDefault = isGiven || own != null && get.apply(own) != null;
             // Kotlin's @get:Default is on the accessor alone.
             AnnotatedElement annotated = hasDefault || part.isAnnotationPresent(Default.class) ? part : accessor;
-            component(part.getName(), name, part.getGenericType(), annotated, get, hasDefault, null)
+            String marked = part.getName() + valueClassSuffix(type, ++position);
+            component(marked, name, part.getGenericType(), annotated, get, hasDefault, null)
+                    .map(each -> each.withProperty(part.getName()))
                     .ifPresent(found::add);
         }
         requireDifferentKeys(found, where);
         return new BoundType(found, spread(MethodHandles.lookup().unreflectConstructor(constructor)), own);
+    }
+
+    /** The component of a value class has the type of that class's field. Only the name of Kotlin's {@code componentN} method tells. */
+    private static String valueClassSuffix(Class<?> type, int position) {
+        String plain = "component" + position;
+        return Arrays.stream(isKotlinClass(type) ? type.getMethods() : new Method[0])
+                .map(Method::getName)
+                .filter(name -> name.startsWith(plain + "-"))
+                .map(name -> name.substring(plain.length()))
+                .findFirst()
+                .orElse("");
     }
 
     private void requireDifferentKeys(List<BoundType.Component> found, String where) {
@@ -166,9 +180,10 @@ final class TypeReader {
         InterfaceProxy.requireRegistered(type);
         List<Method> methods = new ArrayList<>(List.of(type.getMethods()));
         methods.removeIf(method -> Modifier.isStatic(method.getModifiers())
+                || method.isBridge()
                 || isOfObject(method)
                 || InterfaceProxy.hasBody(method) && method.getParameterCount() > 0);
-        methods.sort(Comparator.comparing(Method::getName));
+        methods = oneOfEach(methods, where);
         List<String> names = methods.stream().map(Method::getName).toList();
         InterfaceProxy.Maker maker = InterfaceProxy.maker(type, names);
         Map<String, String> properties = PropertyNames.byMethod(names);
@@ -197,6 +212,26 @@ final class TypeReader {
         return new BoundType(found, maker, null);
     }
 
+    /** Of a method that is inherited twice or narrowed, the declaration with the narrowest type counts, and then one with a default. */
+    private List<Method> oneOfEach(List<Method> methods, String where) {
+        Map<String, Method> byName = new TreeMap<>();
+        for (Method method : methods) {
+            byName.merge(method.getName() + Arrays.toString(method.getParameterTypes()), method, (one, other) -> {
+                Default first = one.getAnnotation(Default.class);
+                Default second = other.getAnnotation(Default.class);
+                if (one.getReturnType() != other.getReturnType()) {
+                    return one.getReturnType().isAssignableFrom(other.getReturnType()) ? other : one;
+                }
+                if (first != null && second != null && !first.equals(second)) {
+                    problem(where + "." + method.getName()
+                            + " inherits two values of @Default; declare it again with one of them");
+                }
+                return first == null ? other : one;
+            });
+        }
+        return List.copyOf(byName.values());
+    }
+
     private static boolean isOfObject(Method method) {
         try {
             Object.class.getMethod(method.getName(), method.getParameterTypes());
@@ -222,7 +257,9 @@ final class TypeReader {
             return Optional.empty();
         }
         Object declared = declared(annotated, part, where);
-        if (!hasDefault && declared == null && !part.hasOwnDefault()) {
+        if (PropertyNames.returnsValueClass(name) && !hasDefault) {
+            problem(where + ": " + PropertyNames.VALUE_CLASS_ADVICE);
+        } else if (!hasDefault && declared == null && !part.hasOwnDefault()) {
             problem(where + " needs a default: @Default, a constructor without arguments, or Optional");
         }
         return Optional.of(new BoundType.Component(name, name, part, accessor, declared, byDefault));
