@@ -1,7 +1,10 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.text.Log;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,9 @@ final class Placeholders {
 
     private static final String OPEN = "${";
     private static final Pattern DEFAULT = Pattern.compile("(?<!\\$)\\$\\{[^$}:]*+:");
+
+    private static final Log log = Log.of(Placeholders.class);
+    private static final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     private final Function<String, @Nullable String> lookup;
     private final List<String> path = new ArrayList<>();
@@ -97,10 +103,21 @@ final class Placeholders {
             expand(value, 0, value.length(), depth + 1);
             path.remove(path.size() - 1);
         } else if (hasDefault) {
+            warnOfVariable(name);
             expand(text, colon + 1, close, depth + 1);
         } else {
             throw new IllegalArgumentException("the key " + shown(name) + ", named by " + asking()
                     + ", has no value; set it or give a default, ${key:default}");
+        }
+    }
+
+    /** Spring and shells would take the variable. Here, whoever can write a value must not be able to read the environment. */
+    private static void warnOfVariable(String name) {
+        if (System.getenv(name) != null && warned.add(name)) {
+            log.warn(
+                    "a placeholder takes its default although this process has the variable {}: placeholders name keys, and never read the environment."
+                            + " Store that key, or supply it with Overrides.environment(prefix) and a variable that has the prefix",
+                    name);
         }
     }
 
