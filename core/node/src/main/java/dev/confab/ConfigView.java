@@ -59,7 +59,7 @@ public abstract sealed class ConfigView implements Flags permits ConfigMap, Laye
     public abstract Optional<String> get(String key);
 
     /**
-     * The present value of the key, or {@code fallback} if it has none. Does not allocate.
+     * The present value of the key, or {@code fallback} if it has none. Does not allocate, unless layers lack the key in that spelling.
      *
      * @throws dev.confab.sealing.SealedException if it is sealed and this node cannot decrypt it; neither the fallback nor a lower layer
      *     takes its place

@@ -83,7 +83,10 @@ public record Explanation(
         LayeredValues present = view.present();
         List<Held> held = new ArrayList<>();
         present.stable().forEachLayer(key, (layer, value) -> held.add(held(instance, layer, value)));
-        Optional<Held> effective = Optional.ofNullable(present.counting(key))
+        Optional<Held> effective = Optional.ofNullable(
+                        layers.isPlain()
+                                ? present.counting(key)
+                                : present.keys().supplier(key))
                 .map(counting -> held(
                         instance,
                         present.layerNameOf(counting),

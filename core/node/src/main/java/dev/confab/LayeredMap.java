@@ -16,7 +16,7 @@ import java.util.SortedMap;
 
 /**
  * Several namespaces, one over the other, and above them what this process overrides. A key has the value of the highest layer
- * that has it, and a whole list comes from the highest layer that has any of it; all values are of one revision. A change that a
+ * that has it in any spelling, and a whole list comes from the highest layer that has any of it; all values are of one revision. A change that a
  * higher layer hides is no change. What was agreed on is written to the namespace itself. Thread-safe.
  */
 public final class LayeredMap extends ConfigView {
@@ -112,7 +112,7 @@ public final class LayeredMap extends ConfigView {
     @Override
     public Optional<VersionedValue> versioned(String key) {
         LayeredValues present = view.present().stable();
-        return Optional.ofNullable(present.counting(key))
+        return Optional.ofNullable(present.keys().supplier(key))
                 .flatMap(counting -> Optional.ofNullable(present.sealedNamespaceOf(counting))
                         .flatMap(namespace -> instance.reads().unopened(namespace, counting))
                         .or(() -> present.values().get(counting)));

@@ -57,9 +57,9 @@ public final class Overrides {
 
     /**
      * The environment variables that begin with the prefix. What follows it becomes the key: in lower case, {@code __} for a
-     * dash, {@code _} for a dot. With {@code ORDERS_} the variable {@code ORDERS_CHECKOUT_MAX__WAIT} overrides {@code
-     * checkout.max-wait}; settings find {@code maxWait} there too, and in {@code ORDERS_CHECKOUT_MAXWAIT} and {@code
-     * ORDERS_CHECKOUT_MAX_WAIT}. One without a value counts for texts only. Those that Kubernetes sets for each service are left
+     * dash, {@code _} for a dot or between two words. With {@code ORDERS_}, both {@code ORDERS_CHECKOUT_MAX_WAIT} and {@code
+     * ORDERS_CHECKOUT_MAXWAIT} override {@code checkout.max-wait} and {@code checkout.maxWait}. A stored key keeps its name.
+     * One without a value counts for texts only. Those that Kubernetes sets for each service are left
      * out. Use a prefix of your own: a variable with Confab's sets an option, or fails the start if it only resembles one.
      */
     public static Overrides environment(String prefix) {

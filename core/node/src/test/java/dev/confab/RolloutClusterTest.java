@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 import dev.confab.format.ConfigFormat;
 import dev.confab.model.VersionedValue;
 import dev.confab.rollout.Adoption;
+import dev.confab.rollout.RolloutPhase;
 import dev.confab.rollout.Step;
 import dev.confab.rollout.Usage;
 import dev.confab.settings.Setting;
@@ -153,6 +154,25 @@ final class RolloutClusterTest {
         control.resume().join();
 
         assertThat(control.awaitEnd(PATIENCE).join().toString()).contains("promoted", "1 node ran");
+    }
+
+    @Test
+    @Execution(CONCURRENT)
+    @Tag("system")
+    void shouldTakeBackAValueThatTheListenerOfAnotherSpellingRejects() {
+        cluster.node(0).map("app").put("pool", "10").join();
+        cluster.awaitEqualHeads();
+        List<String> heard = new CopyOnWriteArrayList<>();
+        cluster.nodes()
+                .forEach(node -> node.layered("app").listen(Watch.key("POOL"), event -> {
+                    heard.add(event.changes().get(0).newValue().orElseThrow());
+                    assertThat(heard).last().isEqualTo("10");
+                }));
+
+        RolloutControl control = cluster.node(0).rollout(rollout("0").start().join());
+
+        assertThat(control.awaitEnd(PATIENCE).join().phase()).isEqualTo(RolloutPhase.ABORTED);
+        await().atMost(PATIENCE).until(() -> heard.equals(List.of("0", "10")));
     }
 
     @Test

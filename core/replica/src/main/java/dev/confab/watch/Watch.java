@@ -34,7 +34,10 @@ public final class Watch {
         this.queueMax = queueMax;
     }
 
-    /** Watches that key, whether it exists or not. */
+    /**
+     * Watches that key, whether it exists or not: the listener hears what {@code get} of it returns. On layers, that is the key in any
+     * spelling, and events name it as it is given here. The items of a list are other keys; use {@link #prefix} or a setting for them.
+     */
     public static Watch key(String key) {
         return watch(new Selection.Key(Objects.requireNonNull(key, "key")));
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Namespaces one over the other, the highest first, and above them all what this process overrides by itself. A key has the
@@ -48,7 +49,7 @@ public record Layers(List<LocalLayer> overrides, List<String> namespaces) {
     }
 
     /** Whether it is one namespace as it is. */
-    boolean isPlain() {
+    public boolean isPlain() {
         return overrides.isEmpty() && namespaces.size() == 1;
     }
 
@@ -61,6 +62,22 @@ public record Layers(List<LocalLayer> overrides, List<String> namespaces) {
             }
         }
         return touched;
+    }
+
+    /** Returns these layers with their variables under the keys that they mean in that state. Costs time in proportion to all keys. */
+    Layers spelledIn(State state) {
+        if (overrides.stream().noneMatch(LocalLayer::areVariables)) {
+            return this;
+        }
+        List<List<String>> keys = Stream.concat(
+                        overrides.stream()
+                                .filter(layer -> !layer.areVariables())
+                                .map(LocalLayer::namespace),
+                        namespaces.stream().map(state::namespace))
+                .map(layer -> layer.values().keys())
+                .toList();
+        return new Layers(
+                overrides.stream().map(layer -> layer.spelledLike(keys)).toList(), namespaces);
     }
 
     /** What each layer holds in that state, the highest first. */

@@ -11,6 +11,7 @@ final class BoundType implements ComponentReader {
 
     private final List<Component> components;
     private final List<Spelling> spellings;
+    private final List<String> longerNames;
     private final Maker maker;
     private final @Nullable Object ownInstance;
 
@@ -49,16 +50,13 @@ final class BoundType implements ComponentReader {
         /** A key with a getter's own name wins in whatever layer. */
         private String keyBelow(String prefix, ComponentTexts texts) {
             String literal = KeyNames.child(prefix, name);
-            if (property.equals(name)
-                    || part.isSet(literal, texts)
-                    || (part instanceof BoundType && texts.hasVariableBelow(literal))) {
+            if (property.equals(name) || part.isSet(literal, texts)) {
                 return literal;
             }
             texts.markAsAlias(literal);
             String key = KeyNames.child(prefix, property);
             if (PropertyNames.returnsValueClass(name) && part.isSet(key, texts)) {
-                texts.fault(
-                        key, "a Kotlin value class cannot be bound; declare a type such as Int or java.time.Duration");
+                texts.fault(key, PropertyNames.VALUE_CLASS_ADVICE);
                 return literal;
             }
             return key;
@@ -69,14 +67,14 @@ final class BoundType implements ComponentReader {
         }
     }
 
-    /** The parts of a key that name a component: one, or one for each word, as an environment variable has them. */
-    private record Spelling(List<String> parts, ComponentReader reader) {
+    /** The uniform name of a component. */
+    private record Spelling(String name, ComponentReader reader) {
 
         static Stream<Spelling> of(Component component) {
             return Stream.of(component.name(), component.property())
-                    .flatMap(name -> Stream.of(KeyGroups.uniform(name), KeyNames.asVariable(name)))
+                    .map(KeyGroups::uniform)
                     .distinct()
-                    .map(name -> new Spelling(List.of(name.split("\\.", -1)), component.part()));
+                    .map(name -> new Spelling(name, component.part()));
         }
     }
 
@@ -84,6 +82,16 @@ final class BoundType implements ComponentReader {
     BoundType(List<Component> components, Maker maker, @Nullable Object ownInstance) {
         this.components = List.copyOf(components);
         this.spellings = components.stream().flatMap(Spelling::of).toList();
+        List<String> sections = spellings.stream()
+                .filter(each -> !(each.reader().unwrapped() instanceof Scalar))
+                .map(Spelling::name)
+                .toList();
+        this.longerNames = components.stream()
+                .map(Component::property)
+                .filter(name -> sections.stream()
+                        .anyMatch(other -> name.length() > other.length()
+                                && KeyGroups.uniform(name).startsWith(other)))
+                .toList();
         this.maker = maker;
         this.ownInstance = ownInstance;
     }
@@ -94,6 +102,7 @@ final class BoundType implements ComponentReader {
         if (!key.isEmpty() && texts.has(key) && !"".equals(texts.stripped(key))) {
             texts.fault(key, "expected keys below it, such as " + key + ".name");
         }
+        longerNames.forEach(name -> texts.reserveVariablesFor(KeyNames.child(key, name)));
         @Nullable Object[] values = new @Nullable Object[components.size()];
         boolean hasDrafts = false;
         for (int i = 0; i < values.length; i++) {
@@ -103,7 +112,7 @@ final class BoundType implements ComponentReader {
             if (component.byDefault() == null) {
                 values[i] = texts.require(below, () -> component.part().read(below, given, texts));
             } else if (given != null || component.part().isSet(below, texts)) {
-                boolean isDraft = given == null && component.part() instanceof BoundType;
+                boolean isDraft = given == null && component.part().unwrapped() instanceof BoundType;
                 values[i] = isDraft ? null : component.part().read(below, given, texts);
                 hasDrafts |= isDraft;
             }
@@ -130,7 +139,7 @@ final class BoundType implements ComponentReader {
             String below = component.keyBelow(key, texts);
             if (byDefault != null
                     && values[i] == null
-                    && component.part() instanceof BoundType
+                    && component.part().unwrapped() instanceof BoundType
                     && given(component, fallback, key, texts) == null
                     && component.part().isSet(below, texts)) {
                 Object base = texts.made(below, () -> byDefault.apply(draft));
@@ -141,15 +150,16 @@ final class BoundType implements ComponentReader {
 
     @Override
     public boolean fits(KeyPath path, int from, boolean withDots) {
-        return spellings.stream()
-                .anyMatch(each -> path.continuesWith(from, each.parts())
-                        && each.reader().fits(path, from + each.parts().size(), withDots));
+        return spellings.stream().anyMatch(each -> {
+            int next = path.after(from, each.name());
+            return next >= 0 && each.reader().fits(path, next, withDots);
+        });
     }
 
     /** Whether that part of the path names a component that has keys below its own. */
     boolean hasNested(KeyPath path, int part) {
         return spellings.stream()
-                .anyMatch(each -> path.continuesWith(part, each.parts())
-                        && !(each.reader().unwrapped() instanceof Scalar));
+                .anyMatch(each ->
+                        path.after(part, each.name()) >= 0 && !(each.reader().unwrapped() instanceof Scalar));
     }
 }

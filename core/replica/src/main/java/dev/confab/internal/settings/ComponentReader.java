@@ -87,7 +87,11 @@ interface ComponentReader {
             if (inline != null && texts.has(key)) {
                 return texts.decode(key, inline, null);
             }
-            Object value = texts.require(key, () -> element.read(key, null, texts));
+            if (element instanceof BoundType && texts.hidesBelow(key)) { // files bring null and {} as an empty text
+                return Children.inText(key, null, Map.of(), Optional.empty(), texts);
+            }
+            Object given = fallback instanceof Optional<?> optional ? optional.orElse(null) : null;
+            Object value = texts.require(key, () -> element.read(key, given, texts));
             return value == null ? null : Optional.of(value);
         }
 
@@ -187,7 +191,7 @@ interface ComponentReader {
             Map<@Nullable Object, @Nullable Object> values = new LinkedHashMap<>();
             children.forEach((name, child) -> {
                 Object decoded = texts.guarded(child, () -> names.decode(name));
-                Object value = texts.entry(child, () -> element.read(child, null, texts));
+                Object value = texts.entry(key, name, child, () -> element.read(child, null, texts));
                 if (values.put(decoded, value) != null && decoded != null) {
                     texts.fault(child, "expected each " + names + " once");
                 }
@@ -211,7 +215,7 @@ interface ComponentReader {
         }
     }
 
-    /** What lists and maps have in common. */
+    /** What lists, maps and optional sections have in common. */
     final class Children {
 
         private Children() {}
@@ -235,7 +239,8 @@ interface ComponentReader {
 
         private static Object empty(String key, String text, Object empty) {
             if (!text.isBlank()) {
-                throw new IllegalArgumentException("expected keys below it, such as " + key + ".0 or " + key + ".name");
+                throw new IllegalArgumentException("expected keys below it, such as "
+                        + (empty instanceof Optional ? "" : key + ".0 or ") + key + ".name");
             }
             return empty;
         }

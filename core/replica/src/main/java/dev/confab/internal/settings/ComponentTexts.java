@@ -1,6 +1,7 @@
 package dev.confab.internal.settings;
 
 import dev.confab.internal.concurrent.Retry;
+import dev.confab.internal.replica.VariableNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -9,8 +10,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the parts of a type are read from, and where they say what is wrong. Confined to one binding. */
@@ -25,7 +28,12 @@ final class ComponentTexts {
     /** The keys that cannot be read as they are, or what is below them. */
     private final Set<String> spoilt = new LinkedHashSet<>();
 
-    private String entry = "";
+    /** Whether a key belongs to the entries of maps that are being read. */
+    private Predicate<String> isOfEntry = any -> true;
+
+    /** Keys of components whose names begin with that of another component. */
+    private final List<String> longerNames = new ArrayList<>();
+
     private int faultCount;
     private int more;
 
@@ -67,8 +75,28 @@ final class ComponentTexts {
         return !below(key).isEmpty();
     }
 
-    boolean hasVariableBelow(String key) {
-        return texts.hasVariableBelow(key);
+    boolean isVariable(String key) {
+        return texts.isVariable(key);
+    }
+
+    int endOf(String found, String key) {
+        return texts.endOf(found, key);
+    }
+
+    /** The variables of that component are not below a shorter name: {@code HOSTS_FILE} is no item of {@code hosts}. */
+    void reserveVariablesFor(String key) {
+        if (!longerNames.contains(key)
+                && Stream.concat(spellings(key).stream(), below(key).stream()).anyMatch(texts::isVariable)) {
+            longerNames.add(key);
+        }
+    }
+
+    private boolean isReserved(String found, String key) {
+        return !longerNames.isEmpty()
+                && texts.isVariable(found)
+                && longerNames.stream()
+                        .anyMatch(name ->
+                                !KeyNames.isWithin(name, key) && VariableNames.endOf(found, name) > endOf(found, key));
     }
 
     void markAsAlias(String key) {
@@ -77,21 +105,19 @@ final class ComponentTexts {
 
     /** Whether a text at that key counts, and not the keys below, which a lower layer has. */
     boolean hidesBelow(String key) {
-        return highest(spellings(key)) < highest(below(key));
+        return texts.highestLayer(spellings(key)) < texts.highestLayer(below(key));
     }
 
     /** Whether keys below that one count, and not its text, which a lower layer has. */
     boolean isHidden(String key) {
-        return highest(below(key)) < highest(spellings(key));
-    }
-
-    private int highest(Collection<String> keys) {
-        return keys.stream().mapToInt(texts::layerOf).min().orElse(Integer.MAX_VALUE);
+        return texts.highestLayer(below(key)) < texts.highestLayer(spellings(key));
     }
 
     /** What is at that key and below comes from one layer. */
     void takeAsList(String key) {
-        texts.takeAsList(key);
+        List<String> all = new ArrayList<>(spellings(key));
+        all.addAll(below(key));
+        texts.takeAsList(all);
     }
 
     /** The key that is there in whatever spelling; null where there is none, and, which is a fault, where there are several. */
@@ -108,31 +134,28 @@ final class ComponentTexts {
         return spellings(key).size() > 1;
     }
 
-    /** Names of entries of a map are no other spellings of each other. */
     private List<String> spellings(String key) {
-        return withinEntry(texts.spellings(key));
-    }
-
-    private List<String> withinEntry(List<String> found) {
-        return entry.isEmpty()
-                ? found
-                : found.stream().filter(one -> KeyNames.isWithin(one, entry)).toList();
+        return texts.spellings(key, isOfEntry);
     }
 
     /** The keys below that one, as {@link EffectiveTexts#below} orders them. */
     Collection<String> below(String key) {
-        return withinEntry(texts.below(key));
+        return texts.below(key, found -> isOfEntry.test(found) && !isReserved(found, key));
     }
 
-    /** Returns what the entry of a map, at exactly that key, is read as. */
+    /** Returns what an entry of a map is read as. Its name is no other spelling of another entry's, but the map's name may be any. */
     @Nullable
-    Object entry(String key, Supplier<@Nullable Object> part) {
-        String outer = entry;
-        entry = key;
+    Object entry(String map, String name, String key, Supplier<@Nullable Object> part) {
+        Predicate<String> outer = isOfEntry;
+        isOfEntry = outer.and(found -> {
+            int at = endOf(found, map) + 1;
+            int end = at + name.length();
+            return found.startsWith(name, at) && (end == found.length() || ".[]".indexOf(found.charAt(end)) >= 0);
+        });
         try {
             return require(key, part);
         } finally {
-            entry = outer;
+            isOfEntry = outer;
         }
     }
 
@@ -152,12 +175,16 @@ final class ComponentTexts {
     Map<String, String> children(String key, ToIntBiFunction<String, Integer> endOfName) {
         Map<String, String> children = new LinkedHashMap<>();
         for (String found : below(key)) {
-            int at = KeyNames.endOf(found, key);
+            int at = endOf(found, key);
             int end = endOfName.applyAsInt(found, at);
             if (end > at + 1) {
-                String child = found.substring(0, found.charAt(at) == '[' ? end + 1 : end);
-                String other = children.putIfAbsent(found.substring(at + 1, end), child);
-                if (other != null && !other.equals(child)) {
+                String name = found.substring(at + 1, end);
+                String spelled = found.substring(at, found.charAt(at) == '[' ? end + 1 : end);
+                // Another variable may part the words of the key otherwise.
+                boolean isRenamed = isVariable(found) && at + spelled.length() < found.length();
+                String child = (isRenamed ? key : found.substring(0, at)) + spelled;
+                String other = children.putIfAbsent(name, child);
+                if (other != null && name.contains(".") && other.endsWith("]") != child.endsWith("]")) {
                     faultOfBoth(child, other + " and " + child, List.of(other));
                 }
                 if (children.size() > ListText.ELEMENTS_MAX) {
@@ -231,7 +258,8 @@ final class ComponentTexts {
     /** Where one of these elements is at fault, the list cannot do without it. */
     void spoilWhole(String list, Collection<String> elements) {
         if (spoilt.removeAll(new HashSet<>(elements))) {
-            spoilt.add(list);
+            // What is below the list may include the variable of a longer name.
+            spoilt.addAll(elements.stream().anyMatch(texts::isVariable) ? elements : List.of(list));
         }
     }
 

@@ -33,7 +33,8 @@ final class DottedNames {
     /** As {@link ComponentTexts#children}; a key whose entry cannot be told is a fault. */
     static Map<String, String> children(ComponentReader.Named map, String key, ComponentTexts texts) {
         DottedNames names = new DottedNames(map, texts);
-        texts.below(key).forEach(found -> names.read(KeyPath.of(found, KeyNames.endOf(found, key))));
+        texts.below(key)
+                .forEach(found -> names.read(KeyPath.of(found, texts.endOf(found, key), texts.isVariable(found))));
         Map<String, Integer> ends = new HashMap<>();
         for (KeyPath path : names.paths) {
             int parts = names.partsOfName(path);
@@ -103,7 +104,8 @@ final class DottedNames {
             return 0;
         }
         if (partsMax == path.size() && "".equals(texts.stripped(path.key())) && isName(path, partsMax)) {
-            return partsMax; // files bring an entry without keys as an empty text
+            // Files bring an entry without keys as an empty text, and an empty part of an entry too.
+            return map.element().unwrapped() instanceof BoundType type && type.hasNested(path, 1) ? 1 : partsMax;
         }
         int likely = Math.min(partsMax, path.size() - 1);
         return likely == 1 ? 1 : refuse(path, List.of(likely), "no reading of its dots fits the type of the entries");
@@ -111,7 +113,8 @@ final class DottedNames {
 
     private int refuse(KeyPath path, Collection<Integer> suggested, String why) {
         String examples = suggested.stream().limit(2).map(path::withBrackets).collect(Collectors.joining(" or "));
-        texts.fault(path.key(), "expected the name of the entry in brackets, such as " + examples + ": " + why);
+        String expected = path.isVariable() ? "with __ between its words" : "in brackets, such as " + examples;
+        texts.fault(path.key(), "expected the name of the entry " + expected + ": " + why);
         return 0;
     }
 }

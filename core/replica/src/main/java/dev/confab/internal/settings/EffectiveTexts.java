@@ -2,13 +2,14 @@ package dev.confab.internal.settings;
 
 import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.Layers;
+import dev.confab.internal.replica.VariableNames;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.settings.Resolution.Asked;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.State;
 import dev.confab.model.VersionedValue;
 import dev.confab.settings.Origin;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ final class EffectiveTexts {
     private final Set<String> used = new LinkedHashSet<>();
     private final Map<String, String> read = new LinkedHashMap<>();
     private final Set<String> answered = new HashSet<>();
-    private final Map<String, Integer> layersOfLists = new HashMap<>();
+    private final Set<String> replacedItems = new HashSet<>();
     private final SecretReads secrets;
     private final BiConsumer<String, String> guard;
 
@@ -60,39 +61,41 @@ final class EffectiveTexts {
 
     /** Returns the keys that mean that one: more than one where a layer has it in several spellings. */
     List<String> spellings(String key) {
-        String uniform = KeyGroups.uniform(key);
-        keys.add(uniform);
-        List<String> found = present.values().spellings(uniform);
-        if (hasVariables) {
-            found = withVariables(found, uniform, KeyNames.asVariable(key));
+        return spellings(key, any -> true);
+    }
+
+    /** The same among those that pass a test. */
+    List<String> spellings(String key, Predicate<String> test) {
+        keys.add(KeyGroups.uniform(key));
+        List<String> found = counting(present.keys().spellings(key), test);
+        if (found.size() > 1) {
+            int highest = highestLayer(found);
+            found.removeIf(one -> present.layerOf(one) > highest);
         }
-        found = found.size() > 1 ? ofHighest(found) : counting(found);
         answered.addAll(found);
         return found;
     }
 
-    private List<String> withVariables(List<String> found, String uniform, String variable) {
-        if (variable.equals(uniform)) {
-            return found;
-        }
-        List<String> variables = present.values().spellings(variable).stream()
-                .filter(present::isVariable)
-                .toList();
-        return Stream.concat(found.stream(), variables.stream()).toList();
+    /** Returns the keys below that one that pass a test, in the order of their files or else sorted; all for an empty one. */
+    List<String> below(String key, Predicate<String> test) {
+        prefixes.add(key.isEmpty() ? "" : KeyGroups.uniform(key) + ".");
+        return present.inOrder(counting(present.keys().below(key), test));
     }
 
-    /** Returns the keys below that one, in the order of their files or else sorted; all for an empty one. */
-    List<String> below(String key) {
-        String uniform = KeyGroups.uniform(key);
-        prefixes.add(uniform.isEmpty() ? "" : uniform + ".");
-        List<String> found = new ArrayList<>();
-        if (uniform.isEmpty()) {
-            present.values().keysLike("").values().forEach(found::addAll);
-        } else {
-            present.values().keysLike(uniform + ".").values().forEach(found::addAll);
-            present.values().keysLike(uniform + "[").values().forEach(found::addAll);
-        }
-        return present.inOrder(counting(found));
+    private List<String> counting(List<String> found, Predicate<String> test) {
+        found.removeIf(key -> replacedItems.contains(key) || !test.test(key));
+        return found;
+    }
+
+    /** Where in a key that was found at or below another that one ends, whatever spelling each has. */
+    int endOf(String found, String key) {
+        int end = isVariable(found) && !key.isEmpty() ? VariableNames.endOf(found, key) : -1;
+        return end < 0 ? KeyNames.endOf(found, key) : end;
+    }
+
+    /** Whether the text of that key comes from an environment variable. */
+    boolean isVariable(String key) {
+        return hasVariables && present.isVariable(key);
     }
 
     /**
@@ -116,15 +119,7 @@ final class EffectiveTexts {
 
     /** Whether the key comes from an environment variable without a value, which says something to texts only. */
     boolean isEmptyVariable(String key) {
-        return hasVariables && "".equals(present.values().value(key)) && present.isVariable(key);
-    }
-
-    /** Whether an environment variable is below that key, with an underscore between any two words. */
-    boolean hasVariableBelow(String key) {
-        return hasVariables
-                && present.values().keysLike(KeyNames.asVariable(key) + ".").values().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(present::isVariable);
+        return isVariable(key) && "".equals(present.values().value(key));
     }
 
     /** That key is only a second name for another, so it is not reported as missing. */
@@ -132,19 +127,15 @@ final class EffectiveTexts {
         aliases.add(KeyGroups.uniform(key));
     }
 
-    /** The number of the layer that a key comes from, 0 for the highest. */
-    int layerOf(String key) {
-        return present.layerOf(key);
+    /** The number of the highest layer that one of these keys comes from, 0 for the highest of all. */
+    int highestLayer(Collection<String> found) {
+        return found.stream().mapToInt(present::layerOf).min().orElse(Integer.MAX_VALUE);
     }
 
-    /** What is at and below that key is one list from now on, and comes from one layer. */
-    void takeAsList(String key) {
-        List<String> all = new ArrayList<>(spellings(key));
-        all.addAll(below(key));
-        int highest = all.stream().mapToInt(present::layerOf).min().orElse(0);
-        if (all.stream().anyMatch(one -> present.layerOf(one) > highest)) {
-            layersOfLists.put(KeyGroups.uniform(key), highest);
-        }
+    /** Those keys are one list from now on, which comes from one layer. */
+    void takeAsList(Collection<String> all) {
+        int highest = highestLayer(all);
+        all.stream().filter(key -> present.layerOf(key) > highest).forEach(replacedItems::add);
     }
 
     /** The texts that were read so far, by key, in that order. */
@@ -204,26 +195,5 @@ final class EffectiveTexts {
         }
         read.put(spelled, text);
         return text;
-    }
-
-    private List<String> ofHighest(List<String> found) {
-        int highest = found.stream().mapToInt(present::layerOf).min().orElse(0);
-        return counting(
-                found.stream().filter(key -> present.layerOf(key) == highest).toList());
-    }
-
-    /** Without what lower layers have of a list. */
-    private List<String> counting(List<String> found) {
-        if (layersOfLists.isEmpty()) {
-            return found;
-        }
-        return found.stream().filter(this::isCounting).toList();
-    }
-
-    private boolean isCounting(String key) {
-        String uniform = KeyGroups.uniform(key);
-        return KeyNames.enclosing(uniform)
-                .map(layersOfLists::get)
-                .allMatch(layer -> layer == null || layer == present.layerOf(key));
     }
 }

@@ -38,11 +38,11 @@ public final class FlagChanges {
         }
 
         private static Map<String, String> textsAt(Resolution.Asked asked, LayeredValues values) {
-            EffectiveTexts all = new EffectiveTexts(values);
             Map<String, String> texts = new HashMap<>();
             Stream.concat(
-                            asked.keys().stream().map(all::spellings),
-                            asked.prefixes().stream().map(KeyNames::prefix).map(all::below))
+                            asked.keys().stream().map(values.values()::spellings),
+                            asked.prefixes().stream()
+                                    .flatMap(prefix -> values.values().keysLike(prefix).values().stream()))
                     .flatMap(List::stream)
                     .forEach(key -> texts.put(key, String.valueOf(values.value(key))));
             return texts;

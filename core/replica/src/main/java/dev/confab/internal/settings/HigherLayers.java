@@ -45,7 +45,8 @@ public final class HigherLayers {
             }
             for (LocalLayer layer : view.overrides()) {
                 if (seenOverrides.add(layer)) {
-                    search.addOverrides(layer, keys);
+                    LocalLayer spelled = layer.spelledLike(List.of(keys));
+                    search.add(spelled.namespace(), spelled::originOf);
                 }
             }
             for (String name : view.namespaces().subList(0, at)) {
@@ -55,18 +56,6 @@ public final class HigherLayers {
             }
         }
         return search.hiders;
-    }
-
-    /** A setting for {@code maxWait} also reads {@code MAX_WAIT}, whose key is {@code max.wait}. */
-    private void addOverrides(LocalLayer layer, Collection<String> keys) {
-        add(layer.namespace(), layer::originOf);
-        if (layer.areVariables()) {
-            for (String key : keys) {
-                layer.namespace()
-                        .spellings(KeyNames.asVariable(key))
-                        .forEach(by -> hiders.putIfAbsent(key, layer.originOf(by)));
-            }
-        }
     }
 
     /** @param origin names a key of the higher layer */

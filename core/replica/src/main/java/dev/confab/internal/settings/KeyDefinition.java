@@ -42,13 +42,14 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
     }
 
     private Resolution<T> makeOfText(EffectiveTexts texts) {
-        List<String> found = texts.spellings(key);
+        List<String> found = texts.spellings(key, key::equals);
+        found = found.isEmpty() ? texts.spellings(key) : found;
         if (found.isEmpty()) {
             return new Resolution.Unset<>();
         }
-        String one = found.contains(key) ? key : found.get(0);
+        String one = found.get(0);
         try {
-            if (found.size() > 1 && !found.contains(key)) {
+            if (found.size() > 1) {
                 throw new IllegalArgumentException(
                         "expected one of " + one + " and " + found.get(1) + ", both are set");
             }
@@ -83,11 +84,9 @@ final class KeyDefinition<T> implements SettingDefinition<T> {
     public boolean isLight(LayeredValues present) {
         return type.isTrusted()
                 && isOneText()
-                && new EffectiveTexts(present)
-                        .spellings(key).stream()
-                                .map(present.values()::value)
-                                .allMatch(text ->
-                                        text != null && text.length() <= LIGHT_CHARS_MAX && !Placeholders.isIn(text));
+                && present.keys().spellings(key).stream()
+                        .map(present.values()::value)
+                        .allMatch(text -> text != null && text.length() <= LIGHT_CHARS_MAX && !Placeholders.isIn(text));
     }
 
     @Override

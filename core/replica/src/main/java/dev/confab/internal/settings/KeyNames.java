@@ -1,6 +1,5 @@
 package dev.confab.internal.settings;
 
-import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -83,14 +82,6 @@ final class KeyNames {
 
     private static boolean isSeparator(char c) {
         return c == '.' || c == '[';
-    }
-
-    /**
-     * What an environment variable for that key is read as, in which nobody can tell words from names: {@code http.max.size} for
-     * {@code http.maxSize}.
-     */
-    static String asVariable(String key) {
-        return dashed(key).replace('-', '.').replace('_', '.').toLowerCase(Locale.ROOT);
     }
 
     /** The other way to write a name: {@code maxSize} and {@code max-size}, {@code baseURLPath} and {@code base-url-path}. */

@@ -9,20 +9,20 @@ import java.util.List;
  *
  * @param starts where the dot or bracket before each part is
  */
-record KeyPath(String key, List<Integer> starts) {
+record KeyPath(String key, List<Integer> starts, boolean isVariable) {
 
     /** Of how many parts a name without brackets may consist. */
     static final int NAME_PARTS_MAX = 32;
 
     /** The parts from the dot or bracket at that index on; none if its bracket stays open. */
-    static KeyPath of(String key, int from) {
+    static KeyPath of(String key, int from, boolean isVariable) {
         List<Integer> starts = new ArrayList<>();
         if (KeyNames.endOfName(key, from) >= 0) {
             for (int at = from; at < key.length(); at = KeyNames.nextName(key, at + 1)) {
                 starts.add(at);
             }
         }
-        return new KeyPath(key, List.copyOf(starts));
+        return new KeyPath(key, List.copyOf(starts), isVariable);
     }
 
     int size() {
@@ -67,13 +67,15 @@ record KeyPath(String key, List<Integer> starts) {
         return key.charAt(starts.get(index)) == '[';
     }
 
-    /** Whether the parts from that one on begin with these names, in any spelling. */
-    boolean continuesWith(int from, List<String> names) {
-        for (int i = 0; i < names.size(); i++) {
-            if (from + i >= size() || !KeyGroups.uniform(part(from + i)).equals(names.get(i))) {
-                return false;
+    /** Returns the part that follows a uniform name, or -1 if that name is not there. A variable may have a part for each of its words. */
+    int after(int from, String name) {
+        String read = "";
+        for (int at = from; at < size() && name.startsWith(read) && (at == from || isVariable); at++) {
+            read += KeyGroups.uniform(part(at));
+            if (read.equals(name)) {
+                return at + 1;
             }
         }
-        return true;
+        return -1;
     }
 }

@@ -53,13 +53,14 @@ public final class SettingUsage {
 
     private static Stream<String> missing(Binding<?> binding) {
         LayeredValues values = binding.view().present();
-        EffectiveTexts texts = new EffectiveTexts(values);
         String name = binding.recipe().name();
         Resolution.Asked asked = binding.handle().asked();
         return asked.publicKeys()
                 .filter(key -> !asked.aliases().contains(key))
                 .map(key -> key.equals(KeyGroups.uniform(name)) ? name : key)
-                .filter(key -> texts.spellings(key).isEmpty() && !hasBelow(values.values(), KeyGroups.uniform(key)));
+                .filter(key -> values.values().spellings(KeyGroups.uniform(key)).isEmpty()
+                        && values.keys().spellings(key).isEmpty()
+                        && !hasBelow(values.values(), KeyGroups.uniform(key)));
     }
 
     /** In the index of all keys, which is made once: one for each prefix would look through all keys again. */

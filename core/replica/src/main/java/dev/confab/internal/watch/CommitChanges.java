@@ -12,7 +12,9 @@ import dev.confab.model.VersionedValue;
 import dev.confab.watch.KeyChange;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -46,6 +48,15 @@ record CommitChanges(GroupedCommit grouped, IntFunction<Optional<VersionedValue>
                             step.after().values().lookup(key)));
         }
         return byKey;
+    }
+
+    /** What a commit did to the value that layers have for that key in any spelling. */
+    static NavigableMap<String, KeyChange> of(LayeredView.Step step, String key) {
+        VersionedValue before =
+                step.keys().isEmpty() ? null : step.before().keys().lookup(key);
+        VersionedValue after =
+                step.keys().isEmpty() ? null : step.after().keys().lookup(key);
+        return new TreeMap<>(Objects.equals(before, after) ? Map.of() : Map.of(key, change(key, before, after)));
     }
 
     /** The change of a key between two values, each null if the key does not exist. */

@@ -2,7 +2,6 @@ package dev.confab.internal.watch;
 
 import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.state.Change;
-import dev.confab.internal.state.Namespace;
 import dev.confab.model.VersionedValue;
 import java.util.HashMap;
 import java.util.List;
@@ -12,17 +11,17 @@ import java.util.Optional;
 /**
  * What a listener has heard of: the values of a namespace, less the commits that it has not heard of yet. Immutable.
  *
- * @param undone the commits that led to {@code values} and are to be taken back, oldest first; empty as a rule
+ * @param undone the commits that led to the view and are to be taken back, oldest first; empty as a rule
  */
-record DeliveredState(String namespace, long revision, Namespace values, List<RecentCommit> undone) {
+record DeliveredState(NamespaceView view, List<RecentCommit> undone) {
 
     static DeliveredState of(NamespaceView view) {
-        return new DeliveredState(view.namespace(), view.revision(), view.values(), List.of());
+        return new DeliveredState(view, List.of());
     }
 
     /** What the view was before those commits. */
     static DeliveredState before(List<RecentCommit> commits, NamespaceView view) {
-        return new DeliveredState(view.namespace(), view.revision(), view.values(), commits);
+        return new DeliveredState(view, commits);
     }
 
     /** Returns what each selected key that the undone commits touched was before the first of them. Decodes them. */
@@ -30,7 +29,7 @@ record DeliveredState(String namespace, long revision, Namespace values, List<Re
         Map<String, Optional<VersionedValue>> replaced = new HashMap<>();
         for (RecentCommit recent : undone) {
             List<Change> changes = recent.commit().changes();
-            for (int i : selection.of(recent.grouped().byKey(namespace))) {
+            for (int i : selection.of(recent.grouped().byKey(view.namespace()))) {
                 replaced.putIfAbsent(changes.get(i).key(), recent.replaced(i));
             }
         }

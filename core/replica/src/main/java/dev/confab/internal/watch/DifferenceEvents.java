@@ -1,6 +1,7 @@
 package dev.confab.internal.watch;
 
 import dev.confab.internal.state.EntryTable;
+import dev.confab.internal.state.Namespace;
 import dev.confab.model.Condition;
 import dev.confab.model.VersionedValue;
 import dev.confab.watch.KeyChange;
@@ -20,15 +21,15 @@ import org.jspecify.annotations.Nullable;
 final class DifferenceEvents {
 
     private final Selection selection;
-    private final DeliveredState from;
-    private final NamespaceView to;
+    private final Namespace from;
+    private final Namespace to;
     private final Map<String, Optional<VersionedValue>> replaced;
     private final NavigableMap<String, KeyChange> changes = new TreeMap<>();
 
     private DifferenceEvents(Selection selection, DeliveredState from, NamespaceView to) {
         this.selection = selection;
-        this.from = from;
-        this.to = to;
+        this.from = from.view().valuesFor(selection);
+        this.to = to.valuesFor(selection);
         this.replaced = from.replaced(selection);
     }
 
@@ -46,13 +47,14 @@ final class DifferenceEvents {
     /** Returns all matching values of the view. */
     static WatchEvent whole(WatchEvent.Kind kind, Selection selection, NamespaceView view) {
         NavigableMap<String, KeyChange> values = new TreeMap<>();
-        selection.forEach(view.values(), (key, value) -> values.put(key, CommitChanges.change(key, null, value)));
+        selection.forEach(
+                view.valuesFor(selection), (key, value) -> values.put(key, CommitChanges.change(key, null, value)));
         return WatchEventAccess.EVENT.get().computed(kind, true, view, new ArrayList<>(values.values()));
     }
 
     private List<KeyChange> changes() {
-        if (from.values() != to.values()) {
-            compareTables(from.values().values(), to.values().values());
+        if (from != to) {
+            compareTables(from.values(), to.values());
         }
         replaced.keySet().forEach(this::compare);
         return new ArrayList<>(changes.values());
@@ -62,14 +64,14 @@ final class DifferenceEvents {
         if (selection instanceof Selection.Prefix && after.isCloseTo(before)) {
             after.keysDifferingFrom(before).stream().filter(selection::matches).forEach(this::compare);
         } else {
-            selection.forEach(to.values(), (key, value) -> compare(key));
-            selection.forEach(from.values(), (key, value) -> compare(key));
+            selection.forEach(to, (key, value) -> compare(key));
+            selection.forEach(from, (key, value) -> compare(key));
         }
     }
 
     private void compare(String key) {
         VersionedValue before = before(key);
-        VersionedValue after = to.values().lookup(key);
+        VersionedValue after = to.lookup(key);
         boolean isSame = before == after
                 || before != null
                         && after != null
@@ -82,6 +84,6 @@ final class DifferenceEvents {
 
     private @Nullable VersionedValue before(String key) {
         Optional<VersionedValue> undone = replaced.get(key);
-        return undone == null ? from.values().lookup(key) : undone.orElse(null);
+        return undone == null ? from.lookup(key) : undone.orElse(null);
     }
 }

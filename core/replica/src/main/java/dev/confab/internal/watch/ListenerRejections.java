@@ -2,6 +2,7 @@ package dev.confab.internal.watch;
 
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.state.Change;
+import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.VersionedValue;
 import dev.confab.settings.Rejection;
@@ -166,7 +167,12 @@ public final class ListenerRejections {
         }
 
         public synchronized Optional<Rejection> of(String key) {
-            return Optional.ofNullable(byKey.get(key));
+            // The listener of one key of layers has it in its own spelling.
+            return Optional.ofNullable(byKey.get(key))
+                    .or(() -> byKey.values().stream()
+                            .limit(view != null && byKey.size() == 1 ? 1 : 0)
+                            .filter(one -> KeyGroups.uniform(one.key()).equals(KeyGroups.uniform(key)))
+                            .findFirst());
         }
 
         /** A change that a higher layer hides causes no call, unless the setting cannot use that layer's value. */

@@ -9,7 +9,7 @@ import dev.confab.internal.replica.RecentCommit;
 import dev.confab.internal.replica.ReplicaObserver;
 import dev.confab.internal.replica.ReplicaView;
 import dev.confab.internal.state.Commit;
-import dev.confab.internal.state.Namespace;
+import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.Timeline;
 import dev.confab.internal.state.rollout.Candidates;
@@ -230,10 +230,10 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     }
 
     /** The current values of a subscription's namespace or layers. */
-    Namespace values(Object subject) {
+    NamespaceView present(Object subject) {
         return subject instanceof LayeredView view
-                ? view.present().values()
-                : readableState.state().namespace((String) subject);
+                ? NamespaceView.of(view, view.present())
+                : NamespaceView.of(readableState.state(), (String) subject);
     }
 
     void onListenerFailed(WatchSubscription subscription, WatchEvent event, Throwable cause) {
@@ -253,10 +253,17 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     /** A complete event tells of a removal by leaving the key out. */
     private static boolean brings(WatchEvent event, Candidates candidates, WatchSubscription subscription) {
         List<String> namespaces = subscription.namespaces();
-        return event.isComplete()
-                ? subscription.selection().matchesAny(Candidates.keys(List.of(candidates), namespaces))
-                : event.changes().stream()
-                        .anyMatch(change -> candidates.has(namespaces, change.key(), change.newValue()));
+        Set<String> keys = Candidates.keys(List.of(candidates), namespaces);
+        Optional<String> uniform = subscription.uniformKey();
+        uniform.ifPresent(own -> keys.removeIf(key -> !KeyGroups.uniform(key).equals(own)));
+        if (event.isComplete()) {
+            return uniform.isPresent()
+                    ? !keys.isEmpty()
+                    : subscription.selection().matchesAny(keys);
+        }
+        return event.changes().stream()
+                .anyMatch(change -> (uniform.isPresent() ? keys : Set.of(change.key()))
+                        .stream().anyMatch(key -> candidates.has(namespaces, key, change.newValue())));
     }
 
     /** How long listeners took. */
@@ -316,7 +323,10 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
         post(view, () -> {
             NamespaceView after = NamespaceView.of(view, step.after());
             NavigableMap<String, KeyChange> changed = CommitChanges.of(step);
-            return each -> each.post(commit, changed, after);
+            return each -> each.post(
+                    commit,
+                    each.selection() instanceof Selection.Key one ? CommitChanges.of(step, one.key()) : changed,
+                    after);
         });
     }
 
@@ -332,7 +342,14 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
 
     @Override
     public void onCandidates(LayeredView view, LayeredView.Step step) {
-        postCandidates(view, step.keys(), NamespaceView.of(view, step.after()));
+        NamespaceView after = NamespaceView.of(view, step.after());
+        post(
+                view,
+                () -> each -> each.postCandidates(
+                        each.selection() instanceof Selection.Key one
+                                ? CommitChanges.of(step, one.key()).keySet()
+                                : step.keys(),
+                        after));
     }
 
     private void postCandidates(Object subject, Set<String> keys, NamespaceView after) {

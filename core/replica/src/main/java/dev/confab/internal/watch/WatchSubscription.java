@@ -4,6 +4,7 @@ import dev.confab.internal.concurrent.CoalescingTask;
 import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.seal.WithheldException;
+import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.watch.ListenerRejections.RejectedKeys;
@@ -81,6 +82,13 @@ final class WatchSubscription implements Subscription {
 
     Selection selection() {
         return request.selection();
+    }
+
+    /** The uniform form of its key, if it listens to one key of layers, and so to all its spellings. */
+    Optional<String> uniformKey() {
+        return subject instanceof LayeredView && selection() instanceof Selection.Key one
+                ? Optional.of(KeyGroups.uniform(one.key()))
+                : Optional.empty();
     }
 
     /** Whether the listener was told of all up to that revision, candidates included, and has returned. */
@@ -223,7 +231,7 @@ final class WatchSubscription implements Subscription {
         Supplier<Optional<WatchEvent>> next = mailbox == null ? null : mailbox.take();
         taken = next;
         // Candidates may follow at the revision that was told last.
-        boolean isSame = mailbox != null && mailbox.heard().revision() == toldRevision;
+        boolean isSame = mailbox != null && mailbox.heard().view().revision() == toldRevision;
         release(next == null ? Long.MAX_VALUE : toldRevision - (isSame ? 1 : 0));
         return next;
     }
@@ -265,7 +273,7 @@ final class WatchSubscription implements Subscription {
         if (listener instanceof SelfReportingListener) {
             return;
         }
-        Namespace present = hub.values(subject);
+        Namespace present = hub.present(subject).valuesFor(selection());
         Map<String, VersionedValue> written = new HashMap<>();
         for (KeyChange change : event.changes()) {
             // An event does not say which commit wrote a value. If the key has changed again, another call follows.

@@ -1,10 +1,12 @@
 package dev.confab.internal.watch;
 
 import dev.confab.internal.replica.LayeredView;
+import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.State;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,13 +31,25 @@ public final class WatchUsage {
         return subscriptions.stream().map(WatchSubscription::selection).collect(Collectors.toSet());
     }
 
+    /** The uniform forms of the keys that are listened to in any spelling. */
+    public Set<String> uniformKeys() {
+        return subscriptions.stream()
+                .flatMap(each -> each.uniformKey().stream())
+                .collect(Collectors.toSet());
+    }
+
     /** The single keys that are listened to, and that none of the listener's layers has. */
     public Set<String> missing() {
         Set<String> missing = new HashSet<>();
         for (WatchSubscription each : subscriptions) {
             if (each.selection() instanceof Selection.Key one
                     && each.namespaces().stream()
-                            .allMatch(name -> state.namespace(name).value(one.key()) == null)) {
+                            .map(state::namespace)
+                            .allMatch(layer -> layer.value(one.key()) == null
+                                    && each.uniformKey()
+                                            .map(layer::spellings)
+                                            .orElse(List.of())
+                                            .isEmpty())) {
                 missing.add(one.key());
             }
         }
@@ -60,8 +74,13 @@ public final class WatchUsage {
     private Set<String> reached(Collection<String> keys, List<WatchSubscription> listeners) {
         NavigableMap<String, String> unreached = new TreeMap<>();
         keys.forEach(key -> unreached.put(key, key));
+        Map<String, List<String>> byUniform = keys.stream().collect(Collectors.groupingBy(KeyGroups::uniform));
         for (WatchSubscription each : listeners) {
-            each.selection().of(unreached).stream()
+            each
+                    .uniformKey()
+                    .map(uniform -> byUniform.getOrDefault(uniform, List.of()))
+                    .orElseGet(() -> each.selection().of(unreached))
+                    .stream()
                     .filter(key -> !(each.subject() instanceof LayeredView view
                             && view.present().isHidden(namespace, key)))
                     .forEach(unreached::remove);

@@ -232,7 +232,7 @@ final class LayeredSettingsTest {
         assertThat(hub.setting(layers, "name", ValueType.of(String.class), "none")
                         .get())
                 .isEmpty();
-        assertThat(hub.rejected()).extracting(Rejection::key).containsOnly("main.max.size", "limit", "other");
+        assertThat(hub.rejected()).extracting(Rejection::key).containsOnly("main.maxSize", "limit", "other");
         // when
         put("prod", "main.maxSize", 3, "ports[1]", 6, "limit", 4);
         // then

@@ -21,7 +21,7 @@ class MailboxTest {
         post(mailbox);
 
         // then
-        assertThat(mailbox.heard().values()).isSameAs(present().values());
+        assertThat(mailbox.heard().view().values()).isSameAs(present().values());
         assertThat(mailbox.isEmpty()).isTrue();
     }
 
@@ -38,7 +38,7 @@ class MailboxTest {
         post(mailbox);
 
         // then
-        assertThat(mailbox.heard().values()).isSameAs(before.values());
+        assertThat(mailbox.heard().view().values()).isSameAs(before.values());
     }
 
     private void post(Mailbox mailbox) {

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 /**
  * What the settings and listeners of one node read in one namespace. Immutable.
  *
- * @param settingKeys in uniform form, for settings read any spelling
+ * @param settingKeys in uniform form, for settings and the listeners of one key of layers read any spelling
  * @param watchedKeys also those that are only watched with their namespace, each behind {@link #UNBOUND}
  * @param missing what they look for and no layer has
  */
@@ -57,7 +57,9 @@ record KeyReads(Set<String> settingKeys, Set<String> watchedKeys, Set<String> wa
         }
         Set<String> missing = new HashSet<>(reads.settings().usage().missing(namespace));
         missing.addAll(watches.missing());
-        return new KeyReads(reads.settings().usage().keys(namespace), keys, prefixes, missing);
+        Set<String> uniform = new HashSet<>(reads.settings().usage().keys(namespace));
+        uniform.addAll(watches.uniformKeys());
+        return new KeyReads(uniform, keys, prefixes, missing);
     }
 
     /** The keys of that namespace that are read; if {@code onlyBound}, without those that are known to be only watched with it. */

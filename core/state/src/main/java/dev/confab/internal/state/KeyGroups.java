@@ -157,6 +157,29 @@ public final class KeyGroups {
         return uniform.toString();
     }
 
+    /**
+     * Whether a key parts its digits as the beginning of another does, which has the same {@linkplain #uniform uniform} form. {@code
+     * ip-1-11} and {@code ip-11-1} are different names to people, although voters take them for one key.
+     */
+    public static boolean haveSameNumbers(String key, String other) {
+        int at = 0;
+        for (int i = 0; i < key.length(); i++) {
+            if (Ascii.isDigit(key.charAt(i))) {
+                while (at < other.length() && !Ascii.isDigit(other.charAt(at))) {
+                    at++;
+                }
+                if (at == other.length() || followsDigit(key, i) != followsDigit(other, at++)) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static boolean followsDigit(String key, int index) {
+        return index > 0 && Ascii.isDigit(key.charAt(index - 1));
+    }
+
     private static void appendBracketed(StringBuilder uniform, String name) {
         if (name.indexOf('.') >= 0) {
             uniform.append('[').append(name).append(']');
