@@ -73,6 +73,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <spring-boot.version>4.2.1</spring-boot.version>
+    <typesafe-config.version>1.4.10</typesafe-config.version>
 
     <!-- What we build and test with. -->
     <asm.version>9.11.1</asm.version>
@@ -238,6 +239,11 @@
         <groupId>io.github.java-diff-utils</groupId>
         <artifactId>java-diff-utils</artifactId>
         <version>${java-diff-utils.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe</groupId>
+        <artifactId>config</artifactId>
+        <version>${typesafe-config.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

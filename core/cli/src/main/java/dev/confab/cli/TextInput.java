@@ -73,11 +73,16 @@ public final class TextInput {
 
     /** Returns the given format, or else that of the file's ending. */
     public static ConfigFormat format(Path file, @Nullable ConfigFormat given) {
+        return format(file, given, "properties, yaml or json; only confab import reads HOCON and .env files");
+    }
+
+    /** The same, for a command whose {@code --format} takes those choices. */
+    public static ConfigFormat format(Path file, @Nullable ConfigFormat given, String choices) {
         try {
             return given == null ? ConfigFormat.of(file) : given;
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "the format of " + name(file) + " is unknown: give --format properties, yaml or json", e);
+                    "the format of " + name(file) + " is unknown: give --format " + choices, e);
         }
     }
 

@@ -108,8 +108,13 @@ class CliJarIT {
     @Test
     void shouldReadEveryFormat() throws Exception {
         shop.map("jar/two").put("a.b", "0").join();
-        for (String[] file :
-                new String[][] {{"yaml", "a: {b: 1}"}, {"json", "{\"a\": {\"b\": 2}}"}, {"properties", "a.b=3"}}) {
+        for (String[] file : new String[][] {
+            {"yaml", "a: {b: 1}"},
+            {"json", "{\"a\": {\"b\": 2}}"},
+            {"properties", "a.b=3"},
+            {"hocon", "a { b = 4 }"},
+            {"env", "export a.b='5'"}
+        }) {
             // when
             Process imported = start("import", "jar/two", "-", "--format", file[0]);
             imported.getOutputStream().write(file[1].getBytes(StandardCharsets.UTF_8));
@@ -243,6 +248,23 @@ class CliJarIT {
         assertThat(put.err()).contains("VALUE_BYTES allows at most 1048576");
         assertThat(imported.exitCode()).isEqualTo(1);
         assertThat(imported.err()).contains("at most 8388608 bytes (fileBytesMax)");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldRefuseSubstitutionsThatFillTheMemory() throws Exception {
+        StringBuilder text = new StringBuilder("a0 = x\n");
+        for (int i = 0; i < 40; i++) {
+            text.append("a" + (i + 1) + " = ${a" + i + "}${a" + i + "}\n");
+        }
+        Files.writeString(home.resolve("large.conf"), text);
+
+        Ended ended = shell("confab import jar/large large.conf");
+
+        assertThat(ended.exitCode()).isNotZero();
+        assertThat(ended.err())
+                .contains("large.conf", "substitutions that multiply")
+                .doesNotContain("OutOfMemoryError");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.confab.cli.Report;
 import dev.confab.cli.TextInput;
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
+import dev.confab.cli.input.ImportFormat;
 import dev.confab.cli.sealing.SealedOption;
 import dev.confab.cli.types.CommentRules;
 import dev.confab.cli.types.ImportWithRules;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-        description = "Imports a properties, YAML or JSON file as one change. Shows the difference first.",
+        description = "Imports a properties, YAML, JSON, HOCON or .env file as one change. Shows the difference first.",
         footer = "  confab import prod/acme/orders application.yml --profile prod --dry-run")
 public final class ImportCommand extends NamespaceWriteCommand {
 
@@ -47,7 +48,7 @@ public final class ImportCommand extends NamespaceWriteCommand {
             names = "--format",
             paramLabel = "FORMAT",
             description = "${COMPLETION-CANDIDATES}; by the file's ending by default.")
-    private @Nullable ConfigFormat format;
+    private @Nullable ImportFormat format;
 
     @Option(
             names = "--encoding",
@@ -232,12 +233,15 @@ public final class ImportCommand extends NamespaceWriteCommand {
     /** What takes the place of all must not be empty: the file may have been cut off. */
     private ImportedFile read() {
         byte[] bytes = TextInput.bytes(file, program().console().in());
-        ConfigFormat its = TextInput.format(file, format);
+        ImportFormat written = format == null ? ImportFormat.of(file) : format;
+        ConfigFormat its = written.similar();
         if (isKeepingTypes && its == ConfigFormat.PROPERTIES) {
-            throw new RefusedException("a properties file has no types; nothing was written. Leave out --keep-types");
+            throw new RefusedException(
+                    "a .env or properties file has no types; nothing was written. Leave out --keep-types");
         }
         if (isKeepingComments && its == ConfigFormat.JSON) {
-            throw new RefusedException("a JSON file has no comments; nothing was written. Leave out --keep-comments");
+            throw new RefusedException(
+                    "a JSON file has no comments, and HOCON's are not read; nothing was written. Leave out --keep-comments");
         }
         String name = TextInput.name(file);
         ForeignContent.fileWarning(name, bytes).ifPresent(program()::warn);
@@ -246,7 +250,7 @@ public final class ImportCommand extends NamespaceWriteCommand {
                 bytes,
                 charset(),
                 ", or name its encoding with --encoding, such as GBK, windows-1252 or UTF-16LE");
-        ParsedFile parsed = ParsedFile.readLeniently(file.toString(), text, its, program()::warn);
+        ParsedFile parsed = written.read(file, text, charset(), program()::warn);
         ImportedFile imported = ImportedFile.of(name, parsed, its, profiles);
         Map<String, String> values = imported.values();
         parsed.groupWarning(profiles).ifPresent(program()::warn);
