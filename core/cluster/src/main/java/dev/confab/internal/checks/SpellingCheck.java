@@ -28,7 +28,6 @@ final class SpellingCheck implements Check {
     /** With how many of its spellings a new key is compared. */
     private static final int SPELLINGS_MAX = 16;
 
-    private static final Pattern BETWEEN_DIGITS = Pattern.compile("(?<=\\d)[-_](?=\\d)");
     private static final Pattern INDEX = Pattern.compile("\\[\\d++]");
 
     /** A new key, and another spelling that is stored or new too. */
@@ -67,15 +66,11 @@ final class SpellingCheck implements Check {
 
     /** A merge replaces a list as a whole, whatever its items are called. */
     private static boolean isMergeOfOtherNumbers(Trial trial, Pair pair) {
-        return !withNumbersApart(pair.key).equals(withNumbersApart(pair.other))
+        return !KeyGroups.haveSameNumbers(pair.key, pair.other)
                 && !INDEX.matcher(pair.other).find()
                 && Edits.assignments(trial.command()).stream()
                         .anyMatch(each -> each.mode() == ImportMode.MERGE
                                 && each.namespace().equals(pair.namespace));
-    }
-
-    private static String withNumbersApart(String key) {
-        return KeyGroups.uniform(BETWEEN_DIGITS.matcher(key).replaceAll("."));
     }
 
     /** Costs one lookup for a key that exists. */
