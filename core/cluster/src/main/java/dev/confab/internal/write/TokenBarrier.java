@@ -17,19 +17,20 @@ import dev.confab.model.Token;
 import dev.confab.replica.BoundExceededException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Who waits for this node's view to come to a token's place: the replica, and then what the caller reads from it.
- * Thread-safe.
+ * Thread-safe; the node loop does not take its lock.
  */
 public final class TokenBarrier implements ReplicaObserver {
 
@@ -41,10 +42,10 @@ public final class TokenBarrier implements ReplicaObserver {
     private final Replica replica;
     private final CatchUp catchUp;
     private final NodeThreads threads;
-    private final NavigableMap<Place, Wait> waits = new TreeMap<>();
+    private final NavigableMap<Place, Wait> waits = new ConcurrentSkipListMap<>();
 
     /** Those whose place the replica has come to. */
-    private final Set<Wait> reached = new HashSet<>();
+    private final Set<Wait> reached = ConcurrentHashMap.newKeySet();
 
     private long sequence;
     private Epoch looked = Epoch.NONE; // confined to the loop
@@ -143,18 +144,14 @@ public final class TokenBarrier implements ReplicaObserver {
         return place;
     }
 
-    private synchronized void leave(Place place, Wait wait) {
+    private void leave(Place place, Wait wait) {
         waits.remove(place);
         reached.remove(wait);
     }
 
-    private synchronized boolean isWaitedFor() {
-        return !waits.isEmpty();
-    }
-
     /** When all who show something have been told of the step, each in its turn. */
     private void lookSoon() {
-        if (isWaitedFor()) {
+        if (!waits.isEmpty()) {
             threads.loop().execute(this::look);
         }
     }
@@ -167,20 +164,14 @@ public final class TokenBarrier implements ReplicaObserver {
         // ahead they are.
         long farthest = epoch.equals(looked) ? state.revision() : Long.MAX_VALUE;
         looked = epoch;
-        Map<Place, Wait> due;
-        synchronized (this) {
-            due = new TreeMap<>(waits.headMap(new Place(epoch.counter(), farthest, Long.MAX_VALUE), true));
-        }
+        Map<Place, Wait> due = new TreeMap<>(waits.headMap(new Place(epoch.counter(), farthest, Long.MAX_VALUE), true));
         due.forEach((place, wait) -> settle(place, wait, state));
     }
 
     private void settle(Place place, Wait wait, State state) {
-        if (isSettled(wait, state)) {
-            synchronized (this) {
-                if (waits.remove(place) != null) {
-                    reached.add(wait);
-                }
-            }
+        // Added first, so that a close finds it in one of the two.
+        if (isSettled(wait, state) && reached.add(wait) && waits.remove(place) == null) {
+            reached.remove(wait); // it has left meanwhile
         }
     }
 

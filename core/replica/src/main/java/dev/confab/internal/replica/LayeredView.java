@@ -6,6 +6,8 @@ import dev.confab.internal.state.rollout.Candidates;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +19,10 @@ public final class LayeredView {
 
     private final LayeredViews views;
     private final Layers layers;
-    private int followers; // guarded by the lock of the views
-    private volatile boolean isResting = true;
-    private volatile @Nullable LayeredValues present;
+    private final AtomicInteger followers = new AtomicInteger();
+
+    /** Its values, or a ticket while it rests. Each step replaces the ticket, so values that have missed one are never shown. */
+    private final AtomicReference<Object> content = new AtomicReference<>(new Object());
 
     /**
      * What a commit did to the values that count.
@@ -40,44 +43,46 @@ public final class LayeredView {
 
     /** The values that count now. */
     public LayeredValues present() {
-        LayeredValues now = present;
-        return now != null ? now : views.wake(this);
+        return content.get() instanceof LayeredValues now ? now : views.wake(this);
     }
 
     /** Has observers told of its steps from now on. What is {@link #present} is to be read after that. */
     public void follow() {
-        views.withLock(() -> followers++);
+        views.withLock(followers::incrementAndGet);
     }
 
     /** Ends what one call of {@link #follow} began. */
     public void unfollow() {
-        views.withLock(() -> followers--);
+        followers.decrementAndGet();
     }
 
-    /** Under the lock of the views. Keeps the values of an earlier reader: newer ones would hide a commit from listeners. */
-    LayeredValues show(LayeredValues values) {
-        LayeredValues shown = present;
-        if (!isResting && shown != null) {
-            return shown;
-        }
-        isResting = false;
-        present = values;
-        return values;
+    Object content() {
+        return content.get();
+    }
+
+    /** Shows those values, unless it has other content by now. */
+    boolean replace(Object seen, LayeredValues values) {
+        return content.compareAndSet(seen, values);
     }
 
     /** Under the lock of the views; returns whether it rests, for nobody follows it. */
     boolean rest() {
-        if (followers == 0) {
-            isResting = true;
-            present = null;
+        if (followers.get() > 0) {
+            return false;
         }
-        return isResting;
+        content.set(new Object());
+        return true;
+    }
+
+    private @Nullable LayeredValues beforeStep() {
+        Object seen = content.updateAndGet(old -> old instanceof LayeredValues ? old : new Object());
+        return seen instanceof LayeredValues values ? values : null;
     }
 
     /** Returns the step for those changes, and the candidates that came or went; null where it rests. */
     @Nullable
     Step apply(List<Change> changes, List<Candidates> candidates, State after) {
-        LayeredValues before = present;
+        LayeredValues before = beforeStep();
         if (before == null) {
             return null;
         }
@@ -89,15 +94,12 @@ public final class LayeredView {
     /** Returns the step to that state, without changed keys; null if the view is inactive. */
     @Nullable
     Step jump(State after) {
-        LayeredValues before = present;
+        LayeredValues before = beforeStep();
         return before == null ? null : new Step(before, before.jumpedTo(after), Set.of(), Set.of());
     }
 
     void publish(Step step) {
-        present = step.after();
-        if (isResting) { // since it was looked at
-            present = null;
-        }
+        replace(step.before(), step.after()); // unless it has rested since
     }
 
     /** The layers; values stay out of logs. */

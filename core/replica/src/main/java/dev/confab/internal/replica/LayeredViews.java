@@ -7,14 +7,13 @@ import dev.confab.internal.state.rollout.Candidates;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The layered views of a node, one for each different choice of layers that somebody refers to, and those who are told of their
  * steps. All that are followed are kept up to date, and of the others those that were made or read after a rest last. {@link #of} and
- * {@link #observe} are thread-safe; the observer's methods belong to the node loop.
+ * {@link #observe} are thread-safe; the observer's methods belong to the node loop, and take no lock.
  */
 public final class LayeredViews implements ReplicaObserver {
 
@@ -35,15 +34,13 @@ public final class LayeredViews implements ReplicaObserver {
     /** How many that are followed are passed over to find one that can rest. */
     private static final int ASKED_MAX = 32;
 
-    /** How often a view is made while commits go on; if these overtake it each time, they wait. */
-    private static final int TRIES_APART = 3;
-
     private final Supplier<State> state;
     private final Keyring keyring;
     private final List<Progress> observers = new CopyOnWriteArrayList<>();
     private final Object lock = new Object();
-    private final Map<Layers, ViewReference> known = new HashMap<>(); // guarded by the lock, as the next
-    private final Set<ViewReference> currentOldestFirst = new LinkedHashSet<>();
+    private final Map<Layers, ViewReference> known = new ConcurrentHashMap<>(); // changed under the lock
+    private final Set<ViewReference> currentOldestFirst = new LinkedHashSet<>(); // guarded by the lock
+    private volatile List<ViewReference> current = List.of(); // a copy of those, for the node loop
     private final ReferenceQueue<LayeredView> gone = new ReferenceQueue<>();
 
     /** A view that somebody may refer to. */
@@ -103,14 +100,15 @@ public final class LayeredViews implements ReplicaObserver {
      * to the keys of all layers.
      */
     public LayeredView of(Layers layers) {
-        LayeredView view;
-        synchronized (lock) {
-            forgetGone();
-            ViewReference before = known.get(layers);
-            view = before == null ? null : before.get();
-            if (view == null) {
-                view = new LayeredView(this, layers);
-                known.put(layers, new ViewReference(view, gone));
+        LayeredView view = find(layers);
+        if (view == null) {
+            synchronized (lock) {
+                forgetGone();
+                view = find(layers);
+                if (view == null) {
+                    view = new LayeredView(this, layers);
+                    known.put(layers, new ViewReference(view, gone));
+                }
             }
         }
         // A new node is about to replay many commits, so its view is built on the first read.
@@ -118,6 +116,11 @@ public final class LayeredViews implements ReplicaObserver {
             view.present();
         }
         return view;
+    }
+
+    private @Nullable LayeredView find(Layers layers) {
+        ViewReference reference = known.get(layers);
+        return reference == null ? null : reference.get();
     }
 
     /** The layers of the views that somebody refers to, if they have that namespace. */
@@ -140,28 +143,27 @@ public final class LayeredViews implements ReplicaObserver {
         }
     }
 
-    /** Makes the values of a view that rests, and keeps them up to date from now on. */
+    /** Makes the values of a view that rests, and keeps them up to date from now on. If commits overtake it, it catches up. */
     LayeredValues wake(LayeredView view) {
-        for (int i = 0; i < TRIES_APART; i++) {
-            State seen = state.get();
-            LayeredValues made = valuesOf(view.layers(), seen);
+        LayeredValues made = LayeredValues.of(view.layers(), keyring, state.get());
+        while (true) {
+            Object seen;
             synchronized (lock) {
-                if (seen == state.get()) {
-                    return keep(view, made);
-                }
+                keep(view);
+                seen = view.content();
+            }
+            if (seen instanceof LayeredValues earlier) {
+                return earlier; // newer ones would hide a commit from listeners
+            }
+            State now = state.get();
+            made = made.state() == now ? made : made.jumpedTo(now);
+            if (view.replace(seen, made)) {
+                return made;
             }
         }
-        synchronized (lock) { // so many commits that they have to wait for this once
-            return keep(view, valuesOf(view.layers(), state.get()));
-        }
     }
 
-    private LayeredValues valuesOf(Layers layers, State at) {
-        return LayeredValues.of(layers, keyring, at);
-    }
-
-    private LayeredValues keep(LayeredView view, LayeredValues made) {
-        LayeredValues values = view.show(made);
+    private void keep(LayeredView view) {
         currentOldestFirst.add(Objects.requireNonNull(known.get(view.layers()), "a view that is known"));
         for (int asked = 0; asked < ASKED_MAX && currentOldestFirst.size() > VIEWS_MAX; asked++) {
             ViewReference oldest = currentOldestFirst.iterator().next();
@@ -171,7 +173,7 @@ public final class LayeredViews implements ReplicaObserver {
                 currentOldestFirst.add(oldest);
             }
         }
-        return values;
+        current = List.copyOf(currentOldestFirst);
     }
 
     /** Under the lock, so that none rests that is followed. */
@@ -233,18 +235,10 @@ public final class LayeredViews implements ReplicaObserver {
     }
 
     private Map<LayeredView, LayeredView.Step> steps(Function<LayeredView, LayeredView.@Nullable Step> follower) {
-        List<LayeredView> current = new ArrayList<>();
-        synchronized (lock) {
-            for (ViewReference one : currentOldestFirst) {
-                LayeredView view = one.get();
-                if (view != null) {
-                    current.add(view);
-                }
-            }
-        }
         Map<LayeredView, LayeredView.Step> steps = new LinkedHashMap<>();
-        for (LayeredView view : current) {
-            LayeredView.Step step = follower.apply(view);
+        for (ViewReference one : current) {
+            LayeredView view = one.get();
+            LayeredView.Step step = view == null ? null : follower.apply(view);
             if (step != null) {
                 steps.put(view, step);
             }

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +86,16 @@ final class ActiveSettings {
     void forgetGone() {
         for (Reference<?> next = gone.poll(); next != null; next = gone.poll()) {
             remove((SettingUpdater.Handle<?>) next);
+        }
+    }
+
+    /** As {@link #forgetGone()}, but on that executor: the node loop must not wait for the locks. */
+    void forgetGone(Executor executor) {
+        if (gone.poll() instanceof SettingUpdater.Handle<?> first) {
+            executor.execute(() -> {
+                remove(first);
+                forgetGone();
+            });
         }
     }
 

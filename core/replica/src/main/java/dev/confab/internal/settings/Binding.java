@@ -323,6 +323,9 @@ final class Binding<T> extends SettingUpdater<T> {
             }
             boolean hasMissedACommit = false;
             if (!resolution.asked().equals(handle.asked())) {
+                if (!isThorough) {
+                    return false; // the node loop must not wait for the index's lock
+                }
                 handle.ask(resolution.asked());
                 hasMissedACommit = values != view.present();
             }

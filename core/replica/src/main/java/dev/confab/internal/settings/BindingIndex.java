@@ -4,22 +4,23 @@ import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.settings.Resolution.Asked;
 import dev.confab.internal.state.KeyGroups;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Which bindings ask for which keys of which layers. Thread-safe. */
+/** Which bindings ask for which keys of which layers. Thread-safe; only changes take the lock. */
 final class BindingIndex {
 
-    private final Map<LayeredView, Index> byView = new HashMap<>(); // guarded by this
+    private final Map<LayeredView, Index> byView = new ConcurrentHashMap<>();
 
     private static final class Index {
 
-        private final Map<String, Set<Binding.Handle>> byKey = new HashMap<>();
-        private final Map<String, Set<Binding.Handle>> byPrefix = new HashMap<>();
+        private final Map<String, Collection<Binding.Handle>> byKey = new ConcurrentHashMap<>();
+        private final Map<String, Collection<Binding.Handle>> byPrefix = new ConcurrentHashMap<>();
 
         /** Adds those that ask for that key, in whatever spelling, or for what is below one above it. */
         private void addInterested(String key, Set<Binding<?>> interested) {
@@ -42,10 +43,11 @@ final class BindingIndex {
             view.follow();
             return new Index();
         });
-        before.keys().forEach(key -> remove(index.byKey, key, handle));
-        before.prefixes().forEach(prefix -> remove(index.byPrefix, prefix, handle));
+        // Added first, or a commit could miss a key that it asked for all along.
         after.keys().forEach(key -> add(index.byKey, key, handle));
         after.prefixes().forEach(prefix -> add(index.byPrefix, prefix, handle));
+        before.keys().forEach(key -> remove(index.byKey, key, handle));
+        before.prefixes().forEach(prefix -> remove(index.byPrefix, prefix, handle));
         if (index.byKey.isEmpty() && index.byPrefix.isEmpty()) {
             byView.remove(handle.place().view());
             handle.place().view().unfollow();
@@ -53,7 +55,7 @@ final class BindingIndex {
     }
 
     /** Those that one of these keys may change. */
-    synchronized Set<Binding<?>> in(LayeredView view, Set<String> keys) {
+    Set<Binding<?>> in(LayeredView view, Set<String> keys) {
         Set<Binding<?>> interested = new LinkedHashSet<>();
         Index index = byView.get(view);
         if (index != null) {
@@ -63,7 +65,7 @@ final class BindingIndex {
     }
 
     /** The views with bindings that have that namespace among their layers. */
-    synchronized List<LayeredView> viewsOver(String namespace) {
+    List<LayeredView> viewsOver(String namespace) {
         return byView.keySet().stream()
                 .filter(view -> view.layers().namespaces().contains(namespace))
                 .toList();
@@ -83,7 +85,7 @@ final class BindingIndex {
     }
 
     /** Those that ask for anything. */
-    synchronized Set<Binding<?>> in(LayeredView view) {
+    Set<Binding<?>> in(LayeredView view) {
         Set<Binding<?>> interested = new LinkedHashSet<>();
         Index index = byView.get(view);
         if (index != null) {
@@ -104,12 +106,12 @@ final class BindingIndex {
         }
     }
 
-    private static void add(Map<String, Set<Binding.Handle>> index, String name, Binding.Handle handle) {
-        index.computeIfAbsent(name, absent -> new LinkedHashSet<>()).add(handle);
+    private static void add(Map<String, Collection<Binding.Handle>> index, String name, Binding.Handle handle) {
+        index.computeIfAbsent(name, absent -> new ConcurrentLinkedQueue<>()).add(handle);
     }
 
-    private static void remove(Map<String, Set<Binding.Handle>> index, String name, Binding.Handle handle) {
-        Set<Binding.Handle> interested = index.get(name);
+    private static void remove(Map<String, Collection<Binding.Handle>> index, String name, Binding.Handle handle) {
+        Collection<Binding.Handle> interested = index.get(name);
         if (interested != null && interested.remove(handle) && interested.isEmpty()) {
             index.remove(name);
         }

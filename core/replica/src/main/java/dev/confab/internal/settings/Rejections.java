@@ -79,10 +79,13 @@ final class Rejections {
     }
 
     /** That setting has what counts. */
-    synchronized void accepted(SettingUpdater<?> updater) {
-        List<Rejection> before = present.remove(updater);
-        if (before != null) {
-            before.forEach(said::remove);
+    void accepted(SettingUpdater<?> updater) {
+        if (updater.isRejected) {
+            synchronized (this) {
+                present.getOrDefault(updater, List.of()).forEach(said::remove);
+                present.remove(updater);
+                updater.isRejected = false;
+            }
         }
     }
 
@@ -103,6 +106,7 @@ final class Rejections {
     private void say(SettingUpdater<?> updater, List<Rejection> why) {
         List<Rejection> news;
         synchronized (this) {
+            updater.isRejected = true;
             present.put(updater, why);
             news = why.stream().filter(said::add).toList();
         }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,14 +38,14 @@ public final class SettingBarrier {
 
     private final Supplier<State> readable;
 
-    /** The runs that have not ended, oldest first. Only a binding's last one may not have begun. */
-    private final Map<Binding<?>, List<PendingRun>> pending = new LinkedHashMap<>();
+    /** The runs that have not ended, oldest first. Only a binding's last one may not have begun. Its keys are read without the lock. */
+    private final Map<Binding<?>, List<PendingRun>> pending = new ConcurrentHashMap<>();
 
     /** The runs of all bindings in the order of their steps, from the oldest one that is awaited. */
     private final Deque<PendingRun> inOrder = new LinkedList<>();
 
     /** The state after the last step whose runs are all known here. */
-    private State stepped;
+    private volatile State stepped;
 
     /** Stands for the end of the present step, for those who ask during it. */
     private @Nullable PendingRun stepEnd;
@@ -59,7 +60,7 @@ public final class SettingBarrier {
 
     /** As {@link #whenShown(long)}, for all that can be read now. */
     public CompletableFuture<Void> whenShown() {
-        return whenShown(Long.MAX_VALUE);
+        return isAt(readable.get()) && pending.isEmpty() ? SHOWN : whenShown(Long.MAX_VALUE);
     }
 
     /** Returns a future that completes when each setting shows that revision, or is late. Maps must show the revision already. */
@@ -167,7 +168,7 @@ public final class SettingBarrier {
 
     /** Whether the last step ended with that state. */
     @SuppressWarnings("ReferenceEquality")
-    synchronized boolean isAt(State state) {
+    boolean isAt(State state) {
         return stepped == state;
     }
 
@@ -198,16 +199,20 @@ public final class SettingBarrier {
     }
 
     /** Call it before the run reads any value. */
-    synchronized void onRunBegin(Binding<?> binding) {
-        pending.getOrDefault(binding, List.of()).forEach(PendingRun::begin);
+    void onRunBegin(Binding<?> binding) {
+        if (pending.containsKey(binding)) {
+            synchronized (this) {
+                runsOf(binding).forEach(PendingRun::begin);
+            }
+        }
     }
 
     void onRunEnd(Binding<?> binding) {
+        if (!pending.containsKey(binding)) {
+            return;
+        }
         List<PendingRun> begun;
         synchronized (this) {
-            if (!pending.containsKey(binding)) {
-                return;
-            }
             begun = runsOf(binding).filter(PendingRun::hasBegun).toList();
         }
         release(binding, begun, Status.ENDED);

@@ -258,7 +258,7 @@ public final class SettingHub implements LayeredViews.Observer {
         if (now - nextLookNanos >= 0) {
             nextLookNanos = now + LOOK_NANOS;
             late.check(now);
-            kept.forgetGone();
+            kept.forgetGone(workers);
             if (kept.takeHasRemoved()) {
                 LinkedRecords.forget(); // comparing their values has linked methods of the application's records
             }

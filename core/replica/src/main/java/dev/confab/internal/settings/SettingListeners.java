@@ -3,9 +3,9 @@ package dev.confab.internal.settings;
 import dev.confab.internal.text.Log;
 import dev.confab.model.ClosedException;
 import dev.confab.replica.BoundExceededException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /** How many listeners the settings of a node have. Holds these settings, so that who only listens is called. Thread-safe. */
@@ -19,8 +19,8 @@ final class SettingListeners {
     private final String node;
     private final Executor executor;
     private final int max;
-    private final Map<SettingUpdater<?>, Integer> counts = new HashMap<>(); // guarded by this, as the next two
-    private int count;
+    private final Map<SettingUpdater<?>, Integer> counts = new ConcurrentHashMap<>(); // changed under the lock
+    private int count; // guarded by this, as the next
     private boolean isClosed;
 
     SettingListeners(String node, Executor executor, int max) {
@@ -63,7 +63,7 @@ final class SettingListeners {
     }
 
     /** The settings that have listeners. */
-    synchronized List<SettingUpdater<?>> settings() {
+    List<SettingUpdater<?>> settings() {
         return List.copyOf(counts.keySet());
     }
 

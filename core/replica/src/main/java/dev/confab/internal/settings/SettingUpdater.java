@@ -29,6 +29,7 @@ public abstract class SettingUpdater<T> {
     private volatile SettingValue<T> last;
     private volatile SettingValue<T> lastStable;
     private volatile boolean isResting;
+    volatile boolean isRejected; // belongs to Rejections, whose lock it spares the node loop
 
     /** How the node refers to an updater. */
     abstract static class Handle<K extends SettingUpdater<?>> extends WeakReference<K> {

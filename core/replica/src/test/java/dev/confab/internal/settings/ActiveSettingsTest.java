@@ -253,6 +253,7 @@ final class ActiveSettingsTest {
         System.gc();
         now.addAndGet(Duration.ofSeconds(1).toNanos());
         hub.onTick();
+        run();
         return hub.kept().size();
     }
 

@@ -54,8 +54,8 @@ public final class CallbackQueue {
     }
 
     /** Whether as many tasks are blocked as may be: what is offered now may wait for ever. */
-    public synchronized boolean isStuck() {
-        return blocked.size() >= BLOCKED_MAX && isHeldUp(pool.now());
+    public boolean isStuck() {
+        return blocked.size() >= BLOCKED_MAX && isHeldUp(pool.now()); // unlocked, since each call of the API asks
     }
 
     /** Drops what waits and interrupts what runs, but for the caller's own task. */
@@ -111,7 +111,7 @@ public final class CallbackQueue {
     }
 
     /** Whether all tasks that may run at a time have run for long. */
-    private boolean isHeldUp(long now) {
+    private synchronized boolean isHeldUp(long now) {
         return working.size() == width && working.stream().allMatch(worker -> now - worker.sinceNanos >= patience());
     }
 
