@@ -10,6 +10,7 @@ import dev.confab.history.PastStore;
 import dev.confab.internal.client.Client;
 import dev.confab.internal.client.ClientSettings;
 import dev.confab.internal.concurrent.CallbackQueue;
+import dev.confab.internal.concurrent.WeakSlots;
 import dev.confab.internal.frontend.FrontEnds;
 import dev.confab.internal.frontend.StartCheck;
 import dev.confab.internal.history.Backup;
@@ -126,6 +127,7 @@ public final class Confab implements AutoCloseable {
     private final Duration liveWithin;
     private final Duration liveStartWithin;
     private final Queue<FileSource> sources = new ConcurrentLinkedQueue<>();
+    private final WeakSlots<LayeredMap> recentLayers = new WeakSlots<>();
     private final StartCheck startCheck;
     private final @Nullable FrontEnds frontEnds;
     private final Closer closer;
@@ -401,7 +403,7 @@ public final class Confab implements AutoCloseable {
      * @throws IllegalArgumentException if the names make an invalid namespace, the same namespace twice, or more than 16 layers
      */
     public LayeredMap layered(String... names) {
-        return LayeredMap.of(instance, List.of(names));
+        return LayeredMap.of(instance, names, recentLayers);
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.ViewAccess;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.settings.Binder;
+import dev.confab.internal.settings.SettingHub;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.model.Condition;
 import dev.confab.model.VersionedValue;
@@ -18,6 +19,7 @@ import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 
 /**
  * What can be read: one namespace, or several in layers. Reads take from this process's memory, at the revision that this node has
@@ -96,12 +98,12 @@ public abstract sealed class ConfigView implements Flags permits ConfigMap, Laye
      * @throws IllegalArgumentException where that type is not known
      */
     public <T> Setting<T> setting(String key, Class<T> type, T fallback) {
-        return setting(key, ValueType.of(type), fallback);
+        return repeated(key, type, fallback, () -> hub().setting(layers, key, ValueType.of(type), fallback));
     }
 
     /** As {@link #setting(String, Class, Object)}, for lists, sets, maps and types of the application. */
     public <T> Setting<T> setting(String key, ValueType<T> type, T fallback) {
-        return instance.reads().settings().setting(layers, key, type, fallback);
+        return repeated(key, type, fallback, () -> hub().setting(layers, key, type, fallback));
     }
 
     /** As {@link #setting(String, Class, Object)}, with a decoder of the application. */
@@ -124,27 +126,35 @@ public abstract sealed class ConfigView implements Flags permits ConfigMap, Laye
      * @throws IllegalArgumentException where that type cannot be bound; the message has all reasons
      */
     public <T> Setting<T> bind(String prefix, Class<T> type) {
-        return instance.reads().settings().bind(layers, prefix, Binder.of(type));
+        return repeated(prefix, type, Binder.class, () -> hub().bind(layers, prefix, Binder.of(type)));
     }
 
     /** As {@link #bind(String, Class)}, with decoders of the application for parts of the record. */
     public <T> Setting<T> bind(String prefix, Class<T> type, Decoders decoders) {
-        return instance.reads().settings().bind(layers, prefix, Binder.of(type, decoders));
+        return repeated(prefix, type, decoders, () -> hub().bind(layers, prefix, Binder.of(type, decoders)));
     }
 
     /** As {@link #bind(String, Class)}, for a record whose parts have their defaults from an instance. */
     public <T extends Record> Setting<T> bind(String prefix, T defaults) {
-        return instance.reads().settings().bind(layers, prefix, Binder.of(defaults));
+        return repeated(prefix, defaults.getClass(), defaults, () -> hub().bind(layers, prefix, Binder.of(defaults)));
     }
 
     /** As {@link #bind(String, Record)}, with decoders of the application for parts of the record. */
     public <T extends Record> Setting<T> bind(String prefix, T defaults, Decoders decoders) {
-        return instance.reads().settings().bind(layers, prefix, Binder.of(defaults, decoders));
+        return repeated(prefix, decoders, defaults, () -> hub().bind(layers, prefix, Binder.of(defaults, decoders)));
     }
 
     @Override
     public <T> Flag<T> flag(String name, Class<T> type, T fallback) {
-        return instance.reads().settings().flag(layers, name, type, fallback);
+        return hub().flag(layers, name, type, fallback);
+    }
+
+    private <T> Setting<T> repeated(String name, Object type, Object detail, Supplier<Setting<T>> make) {
+        return hub().known().repeated(layers, name, type, detail, make);
+    }
+
+    private SettingHub hub() {
+        return instance.reads().settings();
     }
 
     /** Where the value of a key comes from, since when, and who was told. */

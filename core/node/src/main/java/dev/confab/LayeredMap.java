@@ -1,5 +1,6 @@
 package dev.confab;
 
+import dev.confab.internal.concurrent.WeakSlots;
 import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.node.Instance;
 import dev.confab.internal.replica.LayeredValues;
@@ -10,6 +11,7 @@ import dev.confab.watch.Listener;
 import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -26,14 +28,22 @@ public final class LayeredMap extends ConfigView {
 
     private final LayeredView view;
     private final List<String> optional;
+    private final String[] names; // those of Confab.layered, if that made it
 
-    private LayeredMap(Instance instance, Layers layers, List<String> optional) {
+    private LayeredMap(Instance instance, Layers layers, List<String> optional, String... names) {
         super(instance, layers);
+        this.names = names;
         this.optional = optional;
         this.view = instance.reads().views().of(layers);
     }
 
-    static LayeredMap of(Instance instance, List<String> names) {
+    static LayeredMap of(Instance instance, String[] names, WeakSlots<LayeredMap> recent) {
+        int hash = Arrays.hashCode(names);
+        LayeredMap map = recent.get(hash);
+        return map != null && Arrays.equals(map.names, names) ? map : recent.put(hash, of(instance, List.of(names)));
+    }
+
+    private static LayeredMap of(Instance instance, List<String> names) {
         List<String> namespaces = new ArrayList<>(List.of(GLOBAL));
         String path = "";
         for (String name : names) {
@@ -41,7 +51,7 @@ public final class LayeredMap extends ConfigView {
             namespaces.add(0, path);
         }
         namespaces.forEach(ConfigView::requireNamespace);
-        return new LayeredMap(instance, new Layers(List.of(), namespaces), List.of());
+        return new LayeredMap(instance, new Layers(List.of(), namespaces), List.of(), names.toArray(String[]::new));
     }
 
     /**

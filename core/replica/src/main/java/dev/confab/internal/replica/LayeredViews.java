@@ -19,6 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,22 +126,16 @@ public final class LayeredViews implements ReplicaObserver {
 
     /** The layers of the views that somebody refers to, if they have that namespace. */
     public List<Layers> over(String namespace) {
-        synchronized (lock) {
-            forgetGone();
-            return known.keySet().stream()
-                    .filter(layers -> layers.namespaces().contains(namespace))
-                    .toList();
-        }
+        return inUse().filter(layers -> layers.namespaces().contains(namespace)).toList();
     }
 
     /** The namespaces of the views that somebody refers to. */
     public Set<String> namespaces() {
-        synchronized (lock) {
-            forgetGone();
-            return known.keySet().stream()
-                    .flatMap(layers -> layers.namespaces().stream())
-                    .collect(Collectors.toSet());
-        }
+        return inUse().flatMap(layers -> layers.namespaces().stream()).collect(Collectors.toSet());
+    }
+
+    private Stream<Layers> inUse() {
+        return known.values().stream().filter(one -> !one.refersTo(null)).map(one -> one.layers);
     }
 
     /** Makes the values of a view that rests, and keeps them up to date from now on. If commits overtake it, it catches up. */

@@ -45,6 +45,7 @@ final class Binding<T> extends SettingUpdater<T> {
     private volatile @Nullable Object reordered;
     private volatile @Nullable String secret;
     private volatile @Nullable Supplier<RuntimeException> unreadable;
+    BindingCache.@Nullable Call lastCall; // never read: it keeps the cache's entry alive
 
     /** How the node refers to a binding, and what that asked for. */
     static final class Handle extends SettingUpdater.Handle<Binding<?>> {
@@ -98,7 +99,7 @@ final class Binding<T> extends SettingUpdater<T> {
      * @throws RuntimeException if it needs a secret that cannot be read
      */
     Setting<T> setting() {
-        if (!progress.isBeingMadeHere() && !completesInTime(first)) {
+        if (!first.isDone() && !progress.isBeingMadeHere() && !completesInTime(first)) {
             hub.warnLate(this);
             first.complete(null);
         }

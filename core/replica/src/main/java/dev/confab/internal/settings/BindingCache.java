@@ -1,23 +1,26 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.concurrent.WeakSlots;
 import dev.confab.internal.replica.LayeredView;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
+import dev.confab.internal.replica.Layers;
+import dev.confab.settings.Setting;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Finds the binding that was made for equal arguments. Holds them weakly, and no code of the application: neither decoders nor
- * fallbacks. Thread-safe.
+ * Finds the binding that was made for equal arguments, without a lock. Holds them weakly, and no code of the application: neither
+ * decoders nor fallbacks. Thread-safe.
  */
-final class BindingCache {
+public final class BindingCache {
 
     /** How many of one recipe, which differ by their fallbacks, are compared with a new one. */
     private static final int COMPARED_MAX = 16;
 
-    private final Map<Place, Newest> places = new HashMap<>();
+    private final Map<Place, List<Binding.Handle>> places = new ConcurrentHashMap<>(); // the newest first
+    private final WeakSlots<Call> calls = new WeakSlots<>();
 
     /** What equal bindings have in common. */
     record Place(LayeredView view, String name, int recipeHash) {
@@ -33,58 +36,56 @@ final class BindingCache {
         }
     }
 
-    /** Those of one place, the newest first. */
-    private static final class Newest {
+    /** A call of the API, whose other arguments are the type and the detail. Only that binding refers to it strongly. */
+    record Call(Layers layers, String name, Object type, Object detail, Binding<?> binding) {
 
-        private final Deque<Binding.Handle> handles = new ArrayDeque<>();
-        private long added;
+        @SuppressWarnings(
+                "ReferenceEquality") // most arguments are constants, and then the compiler leaves out the rest
+        boolean has(Layers otherLayers, String otherName, Object otherType, Object otherDetail) {
+            return (layers == otherLayers || layers.equals(otherLayers))
+                    && (name == otherName || name.equals(otherName))
+                    && (type == otherType || type.equals(otherType))
+                    && (detail == otherDetail || SafeEquality.areEqual(otherDetail, detail));
+        }
     }
 
-    /**
-     * Those that may be equal, as of one moment.
-     *
-     * @param added tells that moment from others
-     */
-    record Candidates<T>(List<Binding<T>> bindings, long added) {}
-
-    /** Returns the newest bindings with an equal recipe. */
-    synchronized <T> Candidates<T> find(Place place, SettingDefinition<T> recipe) {
-        Newest newest = places.get(place);
-        if (newest == null) {
-            return new Candidates<>(List.of(), 0);
+    /** Returns what a recent call with equal arguments returned, or else the supplier's setting. That spares requests all reflection. */
+    @SuppressWarnings("unchecked") // equal arguments make values of one type
+    public <T> Setting<T> repeated(Layers layers, String name, Object type, Object detail, Supplier<Setting<T>> make) {
+        int ofType = type instanceof Class<?> ? System.identityHashCode(type) : 0; // hashCode() would be a native call
+        int hash = 31 * layers.namespaces().get(0).hashCode() + name.hashCode() + ofType;
+        Call call = calls.get(hash);
+        if (call != null
+                && call.has(layers, name, type, detail)
+                && !call.binding().isResting()) {
+            return (Setting<T>) call.binding().setting();
         }
-        List<Binding<T>> bindings = newest.handles.stream()
+        Setting<T> setting = make.get();
+        Binding<?> binding = SettingAccess.SETTING.get().updater(setting).binding();
+        binding.lastCall = calls.put(hash, new Call(layers, name, type, detail, binding));
+        return setting;
+    }
+
+    /** The newest handles of that place, as of one moment. */
+    List<Binding.Handle> at(Place place) {
+        return places.getOrDefault(place, List.of());
+    }
+
+    /** Adds one, unless the place has changed since that look; returns whether it did. */
+    boolean add(Binding.Handle handle, List<Binding.Handle> seen) {
+        List<Binding.Handle> next = Stream.concat(Stream.of(handle), seen.stream())
                 .limit(COMPARED_MAX)
-                .map(Binding.Handle::get)
-                .filter(binding -> binding != null && binding.recipe().equals(recipe))
-                .map(BindingCache::<T>cast)
                 .toList();
-        return new Candidates<>(bindings, newest.added);
+        return seen.isEmpty()
+                ? places.putIfAbsent(handle.place(), next) == null
+                : places.replace(handle.place(), seen, next);
     }
 
-    @SuppressWarnings("unchecked") // equal recipes make values of one type
-    private static <T> Binding<T> cast(Binding<?> binding) {
-        return (Binding<T>) Objects.requireNonNull(binding);
-    }
-
-    /** Adds one, unless another came after that look; returns whether it did. */
-    synchronized boolean add(Binding.Handle handle, Candidates<?> seen) {
-        Newest newest = places.computeIfAbsent(handle.place(), place -> new Newest());
-        if (newest.added != seen.added()) {
-            return false;
-        }
-        newest.added++;
-        newest.handles.addFirst(handle);
-        return true;
-    }
-
-    synchronized void remove(Binding.Handle handle) {
-        Newest newest = places.get(handle.place());
-        if (newest != null) {
-            newest.handles.removeLastOccurrence(handle); // the oldest go first
-            if (newest.handles.isEmpty()) {
-                places.remove(handle.place());
-            }
-        }
+    void remove(Binding.Handle handle) {
+        places.computeIfPresent(handle.place(), (place, all) -> {
+            List<Binding.Handle> left =
+                    all.stream().filter(other -> other != handle).toList();
+            return left.isEmpty() ? null : left;
+        });
     }
 }

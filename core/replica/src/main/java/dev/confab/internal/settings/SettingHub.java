@@ -125,22 +125,26 @@ public final class SettingHub implements LayeredViews.Observer {
                 .of(bound(views.of(layers), new FlagDefinition<>(name, TypeDecoder.of(type)), unset));
     }
 
-    /** What equals and hashCode of a fallback do is not known: no lock is held then, for the node loop waits for it. */
+    /** What equals and hashCode of a fallback do is not known, so no lock is held then. */
+    @SuppressWarnings("unchecked") // equal recipes make values of one type
     private <T> Setting<T> bound(LayeredView view, SettingDefinition<T> recipe, T fallback) {
         BindingCache.Place place = BindingCache.Place.of(view, recipe);
-        BindingCache.Candidates<T> candidates;
+        List<Binding.Handle> seen;
         Binding<T> made;
         do {
-            candidates = known.find(place, recipe);
+            seen = known.at(place);
             SettingDefinition<T> shared = recipe; // it remembers what it decoded
-            for (Binding<T> binding : candidates.bindings()) {
-                if (SafeEquality.areEqual(fallback, binding.fallback())) {
-                    return binding.setting();
+            for (Binding.Handle handle : seen) {
+                Binding<T> binding = (Binding<T>) handle.get();
+                if (binding != null && binding.recipe().equals(recipe)) {
+                    if (SafeEquality.areEqual(fallback, binding.fallback())) {
+                        return binding.setting();
+                    }
+                    shared = binding.recipe();
                 }
-                shared = binding.recipe();
             }
             made = new Binding<>(this, place, shared, fallback);
-        } while (!known.add(made.handle(), candidates));
+        } while (!known.add(made.handle(), seen));
         kept.add(made);
         made.follow();
         return made.setting();
@@ -367,7 +371,7 @@ public final class SettingHub implements LayeredViews.Observer {
         return kept;
     }
 
-    BindingCache known() {
+    public BindingCache known() {
         return known;
     }
 

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class SettingUpdater<T> {
 
+    /** A setting with so many users is looked up in each request and never closed. Counting on would be slow, and overflow. */
+    private static final int USERS_MAX = 1_000_000;
+
     private final String name;
     private final T fallback;
     private final Setting<T> setting;
@@ -72,13 +75,15 @@ public abstract class SettingUpdater<T> {
 
     /** Gives the setting to one more user, whatever value it has. */
     final Setting<T> acquire() {
-        users.incrementAndGet();
+        if (users.get() < USERS_MAX) {
+            users.incrementAndGet();
+        }
         return setting;
     }
 
     /** One user has done with the setting, which rests after the last one. */
     public final void release() {
-        if (users.updateAndGet(count -> Math.max(0, count - 1)) > 0) {
+        if (users.updateAndGet(count -> count > 0 && count < USERS_MAX ? count - 1 : count) > 0) {
             return;
         }
         if (rest()) {

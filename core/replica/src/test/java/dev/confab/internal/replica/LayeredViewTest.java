@@ -268,7 +268,7 @@ class LayeredViewTest {
         assertThat(late.wake(view)).isSameAs(before);
     }
 
-    /** Proves that a commit that comes while a view is made, and so is not told to it, shows in it; also where it is made last. */
+    /** Proves that a commit that comes while a view is made, and so is not told to it, shows in it; also while it catches up. */
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void shouldMissNoCommitThatComesWhileAViewIsMade(int overtakings) {
@@ -278,7 +278,7 @@ class LayeredViewTest {
                 () -> {
                     State seen = replica.state();
                     int look = looks.getAndIncrement();
-                    if (look % 2 == 0 && look / 2 < overtakings) { // each view that is made apart is looked at twice
+                    if (look >= 0 && look < overtakings) {
                         put("prod", "a", "value-" + look);
                     }
                     return seen;

@@ -7,18 +7,22 @@ import com.sun.jdi.ClassType;
 import com.sun.jdi.Method;
 import com.sun.jdi.ObjectReference;
 import com.sun.jdi.ReferenceType;
+import com.sun.jdi.StackFrame;
 import com.sun.jdi.StringReference;
+import com.sun.jdi.Value;
 import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.Connector;
 import com.sun.jdi.connect.LaunchingConnector;
+import com.sun.jdi.event.BreakpointEvent;
 import com.sun.jdi.event.ClassPrepareEvent;
 import com.sun.jdi.event.Event;
 import com.sun.jdi.event.EventSet;
+import com.sun.jdi.event.LocatableEvent;
 import com.sun.jdi.event.ModificationWatchpointEvent;
 import com.sun.jdi.event.VMDisconnectEvent;
 import com.sun.jdi.request.ClassPrepareRequest;
 import com.sun.jdi.request.EventRequest;
-import com.sun.jdi.request.ModificationWatchpointRequest;
+import com.sun.jdi.request.EventRequestManager;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.Replica;
 import dev.confab.settings.Setting;
@@ -41,9 +45,10 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 final class EveryStoreTest {
 
+    /** A watchpoint misses a compare-and-set, so for the view it names the method that makes one. */
     private static final Map<String, String> FIELDS = Map.of(
             Replica.class.getName(), "state",
-            LayeredView.class.getName(), "present",
+            LayeredView.class.getName(), "replace",
             Setting.class.getName(), "current");
 
     private final OutcomeTable table = new OutcomeTable(FIELDS.entrySet().stream()
@@ -100,26 +105,31 @@ final class EveryStoreTest {
     private void on(Event event) throws Exception {
         if (event instanceof ClassPrepareEvent prepared) {
             ReferenceType type = prepared.referenceType();
-            ModificationWatchpointRequest watch = event.virtualMachine()
-                    .eventRequestManager()
-                    .createModificationWatchpointRequest(type.fieldByName(FIELDS.get(type.name())));
+            String name = FIELDS.get(type.name());
+            EventRequestManager requests = event.virtualMachine().eventRequestManager();
+            EventRequest watch = type.fieldByName(name) == null
+                    ? requests.createBreakpointRequest(
+                            type.methodsByName(name).get(0).location())
+                    : requests.createModificationWatchpointRequest(type.fieldByName(name));
             watch.setSuspendPolicy(EventRequest.SUSPEND_ALL);
             watch.enable();
         } else if (event instanceof ModificationWatchpointEvent store) {
-            table.count(
-                    outcome(store.field().declaringType().name(), store.field().name(), verdictOn(store)));
+            count(store, store.object(), store.valueToBe());
+        } else if (event instanceof BreakpointEvent call) {
+            StackFrame frame = call.thread().frame(0);
+            count(call, frame.thisObject(), frame.getArgumentValues().get(1));
         }
     }
 
-    private static String verdictOn(ModificationWatchpointEvent store) throws Exception {
+    private void count(LocatableEvent store, ObjectReference owner, Value stored) throws Exception {
         ClassType script = (ClassType) store.virtualMachine()
                 .classesByName(StoredByScript.class.getName())
                 .get(0);
         Method asked = script.methodsByName(StoredByScript.METHOD).get(0);
-        List<ObjectReference> ownerAndStored = List.of(store.object(), (ObjectReference) store.valueToBe());
         StringReference verdict = (StringReference)
-                script.invokeMethod(store.thread(), asked, ownerAndStored, ClassType.INVOKE_SINGLE_THREADED);
-        return verdict.value();
+                script.invokeMethod(store.thread(), asked, List.of(owner, stored), ClassType.INVOKE_SINGLE_THREADED);
+        String type = owner.referenceType().name();
+        table.count(outcome(type, FIELDS.get(type), verdict.value()));
     }
 
     private static String outcome(String type, String field, String verdict) {

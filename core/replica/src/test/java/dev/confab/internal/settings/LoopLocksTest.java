@@ -95,7 +95,7 @@ final class LoopLocksTest {
     private List<Object> locksOfRequests() throws ReflectiveOperationException {
         Field lock = LayeredViews.class.getDeclaredField("lock");
         lock.setAccessible(true);
-        return List.of(lock.get(views), hub.known(), hub.kept(), hub.bindingIndex(), hub.refused(), hub.listeners());
+        return List.of(lock.get(views), hub.kept(), hub.bindingIndex(), hub.refused(), hub.listeners());
     }
 
     private void commit(String key, String value) {
