@@ -23,6 +23,7 @@
     <module>infinispan</module>
     <module>etcd</module>
     <module>flags</module>
+    <module>libraries</module>
     <module>spring</module>
   </modules>
 

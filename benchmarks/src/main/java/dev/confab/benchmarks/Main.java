@@ -17,7 +17,7 @@ import java.util.Map;
  * <pre>java -jar benchmarks/target/benchmarks.jar [--quick] all | names as in {@link #harnesses}</pre>
  *
  * The fleet is simulated, in virtual time, and has a report of its own: see {@link FleetReport} and
- * {@link WholeReport}. So have the comparisons with other products: see {@link Peers} and {@link Rivals}. So has {@link Wide}.
+ * {@link WholeReport}. So have the comparisons with other products: see {@link Peers}, {@link Rivals} and {@link LibraryReads}. So has {@link Wide}.
  */
 public final class Main {
 
@@ -32,6 +32,7 @@ public final class Main {
             case "heap-follower" -> EntryHeap.follower(rest);
             case "fleet" -> FleetReport.write(List.of(rest));
             case "whole" -> WholeReport.write(List.of(rest));
+            case "libraries" -> LibraryReads.print(System.out);
             default -> measure(new ArrayList<>(List.of(arguments)));
         }
     }
