@@ -69,6 +69,18 @@ class SpelledKeysTest {
                 .containsExactly(80, 443);
     }
 
+    @Test
+    void shouldUpdateTheSettingOfAnItemWhenAHigherListComesAndGoes() {
+        confab.map("prod").put("hosts[0]", "stored").join();
+        Setting<String> first = layers.setting("hosts[0]", String.class, "none");
+
+        shop.force().put("hosts", "").join();
+        assertThat(first.get()).isEqualTo("none");
+
+        shop.remove("hosts").join();
+        assertThat(first.get()).isEqualTo("stored");
+    }
+
     record Ports(List<Integer> openPorts) {}
 
     @Test

@@ -28,7 +28,7 @@ public final class LayeredView {
      * What a commit did to the values that count.
      *
      * @param keys those whose value that counts is another now; empty where a higher layer hides all that changed
-     * @param touched those that changed in any layer, hidden or not
+     * @param touched those too that changed in any layer, hidden or not
      */
     public record Step(LayeredValues before, LayeredValues after, Set<String> keys, Set<String> touched) {}
 
@@ -88,7 +88,9 @@ public final class LayeredView {
         }
         Set<String> touched = layers.touchedBy(changes, candidates);
         Set<String> changed = new TreeSet<>();
-        return new Step(before, before.after(after, touched, changed), changed, touched);
+        LayeredValues next = before.after(after, touched, changed);
+        touched.addAll(changed); // a list hides other keys than its own
+        return new Step(before, next, changed, touched);
     }
 
     /** Returns the step to that state, without changed keys; null if the view is inactive. */

@@ -356,9 +356,9 @@ class BinderTest {
                 "c.labels",
                 "expected one of c.labels and c.labels.b, both are set");
         assertFault(
-                MapTexts.of("c.byName.a.maxSize", "1", "c.byName[a].timeout", "1s"),
-                "c.byName[a]",
-                "expected one of c.byName.a and c.byName[a], both are set");
+                MapTexts.of("c.byName.a.b.maxSize", "1", "c.byName[a.b].timeout", "1s"),
+                "c.byName[a.b]",
+                "expected one of c.byName.a.b and c.byName[a.b], both are set");
         assertFault(
                 MapTexts.of("c.byName", "a=1"),
                 "c.byName",

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What rules accept, settings can read, and the other way round; of ISO durations rules take only what is usual. And both read what the
+ * What rules accept, settings can read, and the other way round; of ISO durations rules take only what is usual, and no units in words. And both read what the
  * grammar says, which is written down here once more, as patterns.
  */
 class SameTextsTest {
@@ -58,7 +58,7 @@ class SameTextsTest {
             }
             boolean expected = reads(kind, text.toString());
             boolean isAccepted = Kinds.accepts(kind, text.toString());
-            boolean mayDiffer = kind == ValueKind.DURATION && text.toString().matches("(?is)[^p]*p.*") && expected;
+            boolean mayDiffer = kind == ValueKind.DURATION && text.toString().matches("(?is).*(p|min).*") && expected;
             assertThat(isAccepted || mayDiffer).as("%s <%s>", kind, text).isEqualTo(expected);
             accepted += isAccepted ? 1 : 0;
         }
