@@ -10,6 +10,7 @@ import dev.confab.history.PastStore;
 import dev.confab.internal.client.Client;
 import dev.confab.internal.client.ClientSettings;
 import dev.confab.internal.concurrent.CallbackQueue;
+import dev.confab.internal.concurrent.PlatformThreads;
 import dev.confab.internal.concurrent.WeakSlots;
 import dev.confab.internal.frontend.FrontEnds;
 import dev.confab.internal.frontend.StartCheck;
@@ -844,7 +845,7 @@ public final class Confab implements AutoCloseable {
 
     /** What this node knows of itself and of the cluster. */
     public Status status() {
-        return Status.of(instance, freshness());
+        return PlatformThreads.get(() -> Status.of(instance, freshness()));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.confab;
 
+import dev.confab.internal.concurrent.PlatformThreads;
 import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.ViewAccess;
 import dev.confab.internal.replica.Layers;
@@ -159,6 +160,6 @@ public abstract sealed class ConfigView implements Flags permits ConfigMap, Laye
 
     /** Where the value of a key comes from, since when, and who was told. */
     public Explanation explain(String key) {
-        return Explanation.of(instance, layers, key);
+        return PlatformThreads.get(() -> Explanation.of(instance, layers, key));
     }
 }

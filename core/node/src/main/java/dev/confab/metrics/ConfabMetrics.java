@@ -1,5 +1,6 @@
 package dev.confab.metrics;
 
+import dev.confab.internal.concurrent.PlatformThreads;
 import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.MetricsAccess;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class ConfabMetrics {
 
     /** Returns all metrics in the text format of Prometheus, for an endpoint that it scrapes. */
     public String prometheusText() {
-        return PrometheusText.of(metrics);
+        return PlatformThreads.get(() -> PrometheusText.of(metrics));
     }
 
     List<Metric> list() {

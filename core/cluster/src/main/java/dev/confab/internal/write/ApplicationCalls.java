@@ -1,6 +1,7 @@
 package dev.confab.internal.write;
 
 import dev.confab.internal.concurrent.CallbackQueue;
+import dev.confab.internal.concurrent.PlatformThreads;
 import dev.confab.internal.concurrent.ResultFuture;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.replica.BoundExceededException;
@@ -31,7 +32,7 @@ public record ApplicationCalls(NodeThreads threads) {
                     "nothing was done: "
                             + threads.blocked().orElse("code of the application blocks the node's threads")));
         }
-        return ResultFuture.of(call.get(), threads.retrying(task -> {
+        return ResultFuture.of(PlatformThreads.get(call), threads.retrying(task -> {
             if (!dependents.offer(task)) {
                 task.run(); // after the end, for none may hang
             }

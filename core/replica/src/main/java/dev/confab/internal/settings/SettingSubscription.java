@@ -2,6 +2,7 @@ package dev.confab.internal.settings;
 
 import dev.confab.gossip.wire.Epoch;
 import dev.confab.internal.concurrent.CoalescingTask;
+import dev.confab.internal.concurrent.PlatformThreads;
 import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.seal.WithheldException;
@@ -90,7 +91,7 @@ final class SettingSubscription<T> implements Subscription {
     /** Lets the calls on the executor begin. */
     void start() {
         isStarted = true;
-        signal(); // it may have changed meanwhile
+        PlatformThreads.run(this::signal); // it may have changed meanwhile
     }
 
     /** The setting may have another value. A run that began at once would mostly find its step unfinished, and need a second hand-off. */
@@ -136,6 +137,10 @@ final class SettingSubscription<T> implements Subscription {
 
     @Override
     public void close() {
+        PlatformThreads.run(this::end);
+    }
+
+    private void end() {
         PendingCall<T> open;
         synchronized (this) {
             isClosed = true;
@@ -153,7 +158,7 @@ final class SettingSubscription<T> implements Subscription {
             return; // reading the setting would reactivate it if it was closed too
         }
         PendingCall<T> earlier = held();
-        PendingCall<T> call = earlier == null ? take() : earlier;
+        PendingCall<T> call = earlier == null ? PlatformThreads.get(this::take) : earlier;
         if (!call.shown().isDone() || call.shown().isCompletedExceptionally()) {
             return;
         }

@@ -1,5 +1,6 @@
 package dev.confab.internal.settings;
 
+import dev.confab.internal.concurrent.PlatformThreads;
 import dev.confab.internal.state.rollout.Candidates;
 import dev.confab.settings.Reading;
 import dev.confab.settings.Setting;
@@ -129,7 +130,7 @@ public abstract class SettingUpdater<T> {
     }
 
     private SettingSubscription<T> subscribe(SettingListener<? super T> listener, @Nullable Executor own) {
-        Executor shared = binding().hub().listeners().add(this);
+        Executor shared = PlatformThreads.get(() -> binding().hub().listeners().add(this));
         SettingSubscription<T> subscription = new SettingSubscription<>(this, listener, shared, own);
         followers.add(subscription);
         current(); // wakes it where it rests

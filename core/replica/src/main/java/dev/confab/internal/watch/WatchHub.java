@@ -1,6 +1,7 @@
 package dev.confab.internal.watch;
 
 import dev.confab.internal.concurrent.CallTotals;
+import dev.confab.internal.concurrent.PlatformThreads;
 import dev.confab.internal.replica.CandidateFaults;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.replica.LayeredViews;
@@ -127,7 +128,8 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
      * @throws ClosedException where the hub is closed
      */
     public Subscription listen(String namespace, Watch watch, Listener listener) {
-        return register(namespace, () -> NamespaceView.of(readableState.state(), namespace), watch, listener);
+        return PlatformThreads.get(
+                () -> register(namespace, () -> NamespaceView.of(readableState.state(), namespace), watch, listener));
     }
 
     /**
@@ -140,7 +142,8 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
         view.follow();
         try {
             view.present(); // to make it takes time, and the node loop waits for the lock
-            return register(view, () -> NamespaceView.of(view, view.present()), watch, listener);
+            return PlatformThreads.get(
+                    () -> register(view, () -> NamespaceView.of(view, view.present()), watch, listener));
         } catch (RuntimeException | Error e) {
             view.unfollow();
             throw e;
@@ -410,7 +413,7 @@ public final class WatchHub implements ReplicaObserver, LayeredViews.Observer, A
     }
 
     CompletableFuture<Void> whenShown(long revision) {
-        return shown.apply(revision);
+        return PlatformThreads.get(() -> shown.apply(revision));
     }
 
     Executor executor() {

@@ -1,6 +1,7 @@
 package dev.confab.internal.watch;
 
 import dev.confab.internal.concurrent.CoalescingTask;
+import dev.confab.internal.concurrent.PlatformThreads;
 import dev.confab.internal.concurrent.Retry;
 import dev.confab.internal.replica.LayeredView;
 import dev.confab.internal.seal.WithheldException;
@@ -155,6 +156,10 @@ final class WatchSubscription implements Subscription {
 
     @Override
     public void close() {
+        PlatformThreads.run(this::end);
+    }
+
+    private void end() {
         rejectedKeys.close();
         synchronized (this) {
             mailbox = null;

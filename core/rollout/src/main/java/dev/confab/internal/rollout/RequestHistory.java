@@ -1,5 +1,6 @@
 package dev.confab.internal.rollout;
 
+import dev.confab.internal.concurrent.PlatformThreads;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -38,15 +39,17 @@ final class RequestHistory {
     /** @param tookNanos how long each answer took, unless it was a failure */
     void add(RequestCount ended, long tookNanos, long nowNanos) {
         if (nowNanos - openSecondNanos >= SECOND_NANOS) {
-            synchronized (this) {
-                if (nowNanos - openSecondNanos >= SECOND_NANOS) {
-                    openSecond(nowNanos);
-                }
-            }
+            PlatformThreads.run(() -> openSecondIfDue(nowNanos));
         }
         total.add(ended);
         if (tookNanos > Durations.SHORT_NANOS && ended.errors() + ended.slow() == 0) {
-            addDuration(tookNanos);
+            PlatformThreads.run(() -> addDuration(tookNanos));
+        }
+    }
+
+    private synchronized void openSecondIfDue(long nowNanos) {
+        if (nowNanos - openSecondNanos >= SECOND_NANOS) {
+            openSecond(nowNanos);
         }
     }
 
