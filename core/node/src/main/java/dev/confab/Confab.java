@@ -602,7 +602,8 @@ public final class Confab implements AutoCloseable {
      * @return a future of the revision; fails with {@link dev.confab.model.NoQuorumException} if no leader answers
      */
     public CompletableFuture<Long> sync() {
-        return instance.calls().answer(() -> node().syncs().ofSettings(writeDeadline));
+        return instance.calls()
+                .answer(() -> PlatformThreads.get(() -> node().syncs().ofSettings(writeDeadline)));
     }
 
     /**

@@ -14,6 +14,7 @@ import dev.confab.watch.Told;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -82,11 +83,11 @@ public record Explanation(
         LayeredView view = instance.reads().views().of(layers);
         LayeredValues present = view.present();
         List<Held> held = new ArrayList<>();
-        present.stable().forEachLayer(key, (layer, value) -> held.add(held(instance, layer, value)));
-        Optional<Held> effective = Optional.ofNullable(
-                        layers.isPlain()
-                                ? present.counting(key)
-                                : present.keys().supplier(key))
+        String spelled = layers.isPlain()
+                ? key
+                : Objects.requireNonNullElse(present.keys().supplier(key), key);
+        present.stable().forEachLayer(spelled, (layer, value) -> held.add(held(instance, layer, value)));
+        Optional<Held> effective = Optional.ofNullable(present.counting(spelled))
                 .map(counting -> held(
                         instance,
                         present.layerNameOf(counting),
@@ -97,10 +98,10 @@ public record Explanation(
         List<Rejection> rejections = instance.reads().settings().rejected(view, key);
         List<RolloutStatus> rollouts = instance.asNode()
                 .map(member ->
-                        member.rollouts().statuses().ofKey(present.state().stable(), layers.namespaces(), key))
+                        member.rollouts().statuses().ofKey(present.state().stable(), layers.namespaces(), spelled))
                 .orElse(List.of());
         return new Explanation(
-                key, effective, held, told, rejections, rollouts, whyUnreadable(instance, present.stable(), key));
+                key, effective, held, told, rejections, rollouts, whyUnreadable(instance, present.stable(), spelled));
     }
 
     private static Optional<String> whyUnreadable(Instance instance, LayeredValues stable, String key) {

@@ -11,7 +11,6 @@ import dev.confab.watch.Listener;
 import dev.confab.watch.Subscription;
 import dev.confab.watch.Watch;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -38,9 +37,20 @@ public final class LayeredMap extends ConfigView {
     }
 
     static LayeredMap of(Instance instance, String[] names, WeakSlots<LayeredMap> recent) {
-        int hash = Arrays.hashCode(names);
+        int hash = 0;
+        for (String name : names) { // the methods of Arrays would make a virtual call for each
+            hash = 31 * hash + name.hashCode();
+        }
         LayeredMap map = recent.get(hash);
-        return map != null && Arrays.equals(map.names, names) ? map : recent.put(hash, of(instance, List.of(names)));
+        return map != null && map.has(names) ? map : recent.put(hash, of(instance, List.of(names)));
+    }
+
+    private boolean has(String[] others) {
+        int at = 0;
+        while (at < names.length && at < others.length && names[at].equals(others[at])) {
+            at++;
+        }
+        return at == names.length && at == others.length;
     }
 
     private static LayeredMap of(Instance instance, List<String> names) {

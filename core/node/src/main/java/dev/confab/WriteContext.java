@@ -4,6 +4,7 @@ import dev.confab.access.Credential;
 import dev.confab.internal.checks.Checks;
 import dev.confab.internal.checks.Encryption;
 import dev.confab.internal.checks.Verdict;
+import dev.confab.internal.concurrent.PlatformThreads;
 import dev.confab.internal.findings.Force;
 import dev.confab.internal.node.Instance;
 import dev.confab.internal.node.Node;
@@ -193,7 +194,7 @@ record WriteContext(
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return call.apply(requester(token));
+        return PlatformThreads.get(() -> call.apply(requester(token)));
     }
 
     /** As {@link #request}, with a future for the application. */

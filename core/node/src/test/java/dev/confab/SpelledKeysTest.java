@@ -81,6 +81,33 @@ class SpelledKeysTest {
         assertThat(first.get()).isEqualTo("stored");
     }
 
+    @Test
+    void shouldGiveAKeyToTheVariableThatHasItsWords() {
+        shop.put("hostname", "stored").join();
+        LayeredMap overridden = with(Map.of("SHOP_HOST_NAME", "dotted", "SHOP_HOSTNAME", "plain"));
+
+        assertThat(overridden.toMap()).isEqualTo(Map.of("hostname", "plain", "host.name", "dotted"));
+        assertThat(overridden.get("hostName")).contains("plain");
+    }
+
+    @Test
+    void shouldTakeNoStoredTextForTheSectionOfAVariable() {
+        Map<String, String> stored = Map.of("db-pool", "on", "db.url", "u", "shard", "eu", "shard.1.url", "one");
+        shop.importValues(stored, ImportMode.MERGE).join();
+
+        assertThat(with(Map.of("SHOP_DB_POOL_SIZE", "5", "SHOP_SHARD_0_URL", "zero"))
+                        .toMap())
+                .containsAllEntriesOf(stored)
+                .containsKeys("db.pool.size", "shard.0.url");
+    }
+
+    @Test
+    void shouldExplainAnotherSpelling() {
+        shop.put("max-wait", "1").join();
+
+        assertThat(layers.explain("maxWait").layers()).hasSize(1);
+    }
+
     record Ports(List<Integer> openPorts) {}
 
     @Test

@@ -35,7 +35,7 @@ public final class Watch {
     }
 
     /**
-     * Watches that key, whether it exists or not: the listener hears what {@code get} of it returns. On layers, that is the key in any
+     * Watches that key, whether it exists or not: the listener receives what {@code get} of it returns. On layers, that is the key in any
      * spelling, and events name it as it is given here. The items of a list are other keys; use {@link #prefix} or a setting for them.
      */
     public static Watch key(String key) {

@@ -36,7 +36,7 @@ final class EnvFile {
         Matcher line = LINE.matcher(text).useTransparentBounds(true);
         for (int at = 0; at < text.length(); at = line.end()) {
             line.region(at, text.length());
-            require(line.lookingAt(), "expected NAME=value or a comment; close each quote, and with a # " + QUOTE);
+            require(line.lookingAt(), "expected NAME=value or a comment; close each quote; if it contains #, " + QUOTE);
             String key = line.group("key");
             if (key != null) {
                 String value = line.group("single") == null ? unescaped(key, line) : line.group("single");
@@ -57,7 +57,9 @@ final class EnvFile {
     /** A variable that the file sets above stays, as a placeholder. Outside quotes, a backslash is itself. */
     private String unescaped(String key, Matcher line) {
         String plain = line.group("plain");
-        String unclear = key + " has a $, `, \\ or space that programs read differently; write ${NAME}, or " + QUOTE;
+        String unclear =
+                key + " has a $, `, \\ or space that programs read differently; write the value that is meant, and "
+                        + QUOTE;
         require(plain == null || line.group("export") == null || !plain.contains(" "), unclear);
         return SPECIAL.matcher(plain == null ? line.group("double") : plain).replaceAll(found -> {
             String escaped = found.group(1);
@@ -67,7 +69,7 @@ final class EnvFile {
                 return Matcher.quoteReplacement(escaped);
             }
             String needs = key + " needs the variable " + found.group(2) + ", and the import reads no environment";
-            require(found.group(2) == null || keys.contains(found.group(2)), needs + "; set it above");
+            require(found.group(2) == null || keys.contains(found.group(2)), needs + "; write the value in its place");
             require(found.group().endsWith("}"), unclear);
             return "$0";
         });

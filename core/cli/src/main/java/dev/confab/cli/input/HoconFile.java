@@ -93,7 +93,10 @@ final class HoconFile implements ConfigResolver {
             json.append('\n');
         }
         if (json.append(name).length() > DEFAULTS.fileBytesMax()) {
-            throw failure(at, "expected at most " + DEFAULTS.fileBytesMax() + " (fileBytesMax) after substitutions");
+            throw failure(
+                    at,
+                    "expected at most " + DEFAULTS.fileBytesMax()
+                            + " characters (fileBytesMax) after substitutions; split the file");
         } else if (!(value instanceof ConfigObject) && !written.equals(value)) {
             String definition = name + written.render(ConfigRenderOptions.concise());
             SELF_REFERENCE.matcher(definition).results().forEach(found -> unset.add(found.group(2)));

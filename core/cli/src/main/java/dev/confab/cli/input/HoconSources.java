@@ -57,7 +57,10 @@ final class HoconSources implements ConfigIncluder, ConfigIncluderFile, ConfigIn
         if (open.size() > DEFAULTS.nestingMax()) {
             throw refusal("", "the includes form a cycle, or are deeper than " + DEFAULTS.nestingMax());
         } else if (++files > DEFAULTS.documentsMax() || chars > DEFAULTS.fileBytesMax()) {
-            throw refusal("", "the included files are too many (documentsMax), or too large (fileBytesMax)");
+            throw refusal(
+                    "",
+                    "expected at most " + DEFAULTS.documentsMax() + " files (documentsMax) with "
+                            + DEFAULTS.fileBytesMax() + " characters (fileBytesMax); import them separately");
         }
         lines.put(path.toString(), text.lines().toList());
         var options = ConfigParseOptions.defaults().setIncluder(this).setOriginDescription(path.toString());
@@ -102,7 +105,7 @@ final class HoconSources implements ConfigIncluder, ConfigIncluderFile, ConfigIn
             all = all == null ? parsed : all.withFallback(parsed);
         }
         if (all == null && !context.parseOptions().getAllowMissing()) {
-            throw refusal(name, "the required file " + name + " is missing");
+            throw refusal(name, "the required file " + name + " is missing; put it beside the file that includes it");
         } else if (all == null) {
             warn.accept(open.element() + " includes " + name + ", which is not in its directory, and is left out");
         }

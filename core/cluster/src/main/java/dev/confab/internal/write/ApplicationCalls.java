@@ -1,7 +1,6 @@
 package dev.confab.internal.write;
 
 import dev.confab.internal.concurrent.CallbackQueue;
-import dev.confab.internal.concurrent.PlatformThreads;
 import dev.confab.internal.concurrent.ResultFuture;
 import dev.confab.internal.local.NodeThreads;
 import dev.confab.replica.BoundExceededException;
@@ -32,7 +31,7 @@ public record ApplicationCalls(NodeThreads threads) {
                     "nothing was done: "
                             + threads.blocked().orElse("code of the application blocks the node's threads")));
         }
-        return ResultFuture.of(PlatformThreads.get(call), threads.retrying(task -> {
+        return ResultFuture.of(call.get(), threads.retrying(task -> {
             if (!dependents.offer(task)) {
                 task.run(); // after the end, for none may hang
             }

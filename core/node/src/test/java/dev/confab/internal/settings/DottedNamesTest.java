@@ -83,8 +83,9 @@ final class DottedNamesTest {
 
     @Test
     void shouldTakeTheWordsOfAnEnvironmentVariableForOneComponent() {
-        assertThat(bind("peers.a.max.size", "3", "peers.b.c.max.size", "4").peers())
-                .containsOnlyKeys("a", "b.c");
+        EffectiveTexts texts = MapTexts.ofVariables(Map.of("peers.a.max.size", "3", "peers.b.c.max.size", "4"));
+
+        assertThat(bound(binder.bind(texts, "")).peers()).containsOnlyKeys("a", "b.c");
     }
 
     @Test

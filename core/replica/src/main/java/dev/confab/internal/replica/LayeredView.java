@@ -28,7 +28,7 @@ public final class LayeredView {
      * What a commit did to the values that count.
      *
      * @param keys those whose value that counts is another now; empty where a higher layer hides all that changed
-     * @param touched those too that changed in any layer, hidden or not
+     * @param touched those, and the keys that changed in any layer, hidden or not
      */
     public record Step(LayeredValues before, LayeredValues after, Set<String> keys, Set<String> touched) {}
 

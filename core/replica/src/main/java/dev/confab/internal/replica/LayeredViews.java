@@ -164,7 +164,7 @@ public final class LayeredViews implements ReplicaObserver {
             ViewReference oldest = currentOldestFirst.iterator().next();
             currentOldestFirst.remove(oldest);
             LayeredView other = oldest.get();
-            if (other != null && !other.rest()) {
+            if (other != null && (other == view || !other.rest())) {
                 currentOldestFirst.add(oldest);
             }
         }

@@ -64,9 +64,14 @@ public record Layers(List<LocalLayer> overrides, List<String> namespaces) {
         return touched;
     }
 
+    /** Whether a layer has environment variables. */
+    public boolean hasVariables() {
+        return !overrides.isEmpty() && overrides.stream().anyMatch(LocalLayer::areVariables);
+    }
+
     /** Returns these layers with their variables under the keys that they mean in that state. Costs time in proportion to all keys. */
     Layers spelledIn(State state) {
-        if (overrides.stream().noneMatch(LocalLayer::areVariables)) {
+        if (!hasVariables()) {
             return this;
         }
         List<List<String>> keys = Stream.concat(

@@ -2,14 +2,17 @@ package dev.confab.internal.replica;
 
 import dev.confab.internal.state.Namespace;
 import dev.confab.model.VersionedValue;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,10 @@ public final class LocalLayer {
     private final Map<String, String> values;
     private final @Nullable VariableNames variables;
     private final Map<String, List<String>> keysOfVariables;
+
+    /** For each stored layer, its names that the variables were matched with, and for each of them one key that has it. */
+    private final List<Map<String, String>> storedNames;
+
     private final Map<String, Hider> origins;
     private final Namespace namespace;
 
@@ -29,18 +36,26 @@ public final class LocalLayer {
 
     /** @param origins the variable or system property from which a key comes; no part of its equality */
     public LocalLayer(Map<String, String> values, boolean areVariables, Map<String, Hider> origins) {
-        this(Map.copyOf(values), areVariables ? new VariableNames(values.keySet()) : null, Map.of(), origins, values);
+        this(
+                Map.copyOf(values),
+                areVariables ? new VariableNames(values.keySet()) : null,
+                Map.of(),
+                List.of(),
+                origins,
+                values);
     }
 
     private LocalLayer(
             Map<String, String> values,
             @Nullable VariableNames variables,
             Map<String, List<String>> keysOfVariables,
+            List<Map<String, String>> storedNames,
             Map<String, Hider> origins,
             Map<String, String> byKey) {
         this.values = values;
         this.variables = variables;
         this.keysOfVariables = keysOfVariables;
+        this.storedNames = storedNames;
         this.origins = Map.copyOf(origins);
         Map<String, VersionedValue> unversioned = new HashMap<>();
         byKey.forEach((key, text) -> unversioned.put(key, new VersionedValue(text, 0, 0)));
@@ -52,7 +67,7 @@ public final class LocalLayer {
     }
 
     /**
-     * Returns this layer with its variables under the stored keys that they mean. Not for a layer that was made so.
+     * Returns this layer with its variables under the stored keys that they mean. Do not call it on its own result.
      *
      * @param layers the stored keys, the highest layer first
      */
@@ -60,32 +75,57 @@ public final class LocalLayer {
         if (variables == null) {
             return this;
         }
+        List<Map<String, String>> names = new ArrayList<>();
+        Set<String> stored = new LinkedHashSet<>();
+        for (Collection<String> layer : layers) {
+            Map<String, String> own = new TreeMap<>();
+            layer.forEach(key -> variables.namesIn(key).forEach(name -> own.putIfAbsent(name, key)));
+            names.add(own);
+            stored.addAll(own.keySet());
+        }
         Map<String, List<String>> keys = new HashMap<>();
         Map<String, String> byKey = new HashMap<>();
         Map<String, Hider> keyOrigins = new HashMap<>();
-        variables.spelledLike(layers).forEach((variable, meant) -> {
-            // Of two variables for one key, the second keeps its own name, so that a setting can report both.
-            keys.put(variable, meant.stream().anyMatch(byKey::containsKey) ? List.of(variable) : meant);
+        variables.spelledLike(stored).forEach((variable, meant) -> {
+            List<String> free =
+                    meant.stream().filter(key -> !byKey.containsKey(key)).toList();
+            keys.put(variable, free.isEmpty() ? List.of(variable) : free);
             for (String key : Objects.requireNonNull(keys.get(variable))) {
                 byKey.putIfAbsent(key, Objects.requireNonNull(values.get(variable)));
                 keyOrigins.putIfAbsent(key, originOf(variable));
             }
         });
-        return new LocalLayer(values, variables, keys, keyOrigins, byKey);
+        return new LocalLayer(values, variables, keys, names, keyOrigins, byKey);
     }
 
-    /** Whether a variable may be spelled otherwise if that stored key comes or goes. */
-    boolean dependsOn(String key) {
-        return variables != null && variables.concern(key);
+    /**
+     * Whether a variable may be spelled otherwise now that this key has changed.
+     *
+     * @param namespaces the lowest of the layers that it was spelled like, as they are now
+     */
+    boolean isOutdatedBy(String key, List<Namespace> namespaces) {
+        for (String name : variables == null ? List.<String>of() : variables.namesIn(key)) {
+            for (int at = 0; at < namespaces.size(); at++) {
+                String witness = storedNames
+                        .get(storedNames.size() - namespaces.size() + at)
+                        .get(name);
+                if (namespaces.get(at).value(key) == null ? key.equals(witness) : witness == null) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
-    /** Adds a key of each variable that means that key or else one below it, unless one of its keys was found already. */
+    /** Adds a key of each variable that means that key or, if {@code isBelow}, one below it, unless one of its keys was found already. */
     void addVariables(String key, boolean isBelow, Namespace counting, List<String> found) {
         List<String> meaning = variables == null ? List.of() : variables.of(key, isBelow);
         Set<String> known = meaning.isEmpty() ? Set.of() : new HashSet<>(found);
         for (String variable : meaning) {
             List<String> keys = keysOfVariables.getOrDefault(variable, List.of());
-            if (Collections.disjoint(known, keys)) {
+            // HOSTNAME comes before HOST_NAME for hostname.
+            boolean isTaken = !isBelow && found.stream().anyMatch(one -> supplies(one, counting));
+            if (!isTaken && Collections.disjoint(known, keys)) {
                 keys.stream()
                         .filter(one -> supplies(one, counting) && VariableNames.endOf(one, key) >= 0)
                         .findFirst()

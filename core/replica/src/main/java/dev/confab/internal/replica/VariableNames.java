@@ -4,26 +4,32 @@ import dev.confab.internal.schema.Ascii;
 import dev.confab.internal.state.KeyGroups;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.Set;
 
 /**
  * Matches environment variables with names of keys, stored or asked for. {@code RATE_LIMITS_API} arrives as {@code rate.limits.api}, and
- * each of its dots may part two names or two words of one name. So it means {@code rateLimits.api} too. Immutable.
+ * each of its dots may separate two names or two words of one name. So it means {@code rateLimits.api} too. Immutable.
  */
 public final class VariableNames {
 
-    private final SortedSet<String> variables;
+    /** The keys that a variable has if stored names cover it up to that index. */
+    private record Fit(int end, Map<String, String> byUniform) {}
+
+    private final List<String> variables;
 
     /** The variables by the letters of their first word, of their first two, and so on. */
     private final Map<String, List<String>> byLetters = new HashMap<>();
 
     VariableNames(Collection<String> variables) {
-        this.variables = new TreeSet<>(variables);
+        this.variables = variables.stream()
+                .sorted(Comparator.comparingInt((String name) -> name.split("\\.", -1).length)
+                        .thenComparing(name -> name))
+                .toList();
         for (String variable : this.variables) {
             for (int end = next(variable, 0); end >= 0; end = next(variable, end)) {
                 byLetters
@@ -33,7 +39,7 @@ public final class VariableNames {
         }
     }
 
-    /** The variables that mean that key, or else those that mean a key below it. */
+    /** The variables that mean that key or, if {@code isBelow}, a key below it. */
     List<String> of(String key, boolean isBelow) {
         List<String> similar = byLetters.get(letters(key, key.length()));
         return similar == null
@@ -46,53 +52,61 @@ public final class VariableNames {
                         .toList();
     }
 
-    /** Whether that key can change what {@link #spelledLike} returns. */
-    boolean concern(String key) {
-        return byLetters.containsKey(letters(key, next(key, 0)));
+    /**
+     * Returns the names in a stored key with whose letters a variable begins: each section above it, with a dot at its end, and the key
+     * itself.
+     */
+    List<String> namesIn(String key) {
+        List<String> names = new ArrayList<>();
+        for (int end = next(key, 0); end >= 0 && byLetters.containsKey(letters(key, end)); end = next(key, end)) {
+            names.add(end < key.length() ? key.substring(0, end) + "." : key);
+        }
+        return names;
     }
 
     /**
-     * Returns the keys that each variable stands for. As far as a variable follows a stored key, it takes that key's spelling. It has
-     * several keys only if it fits different ones equally far, such as {@code user.name} and {@code user-name}.
+     * Returns the keys that each variable stands for, the variables with the fewest dots first. As far as a variable follows a stored key,
+     * it takes that key's spelling. It has several keys only if it fits different ones equally far, such as {@code user.name} and {@code
+     * user-name}.
      *
-     * @param layers the stored keys, the highest layer first
+     * @param stored the {@linkplain #namesIn names} of the stored keys, the highest layer first
      */
-    Map<String, List<String>> spelledLike(List<? extends Collection<String>> layers) {
-        Map<String, Integer> reached = new HashMap<>();
-        Map<String, Map<String, String>> byUniform = new HashMap<>();
-        for (Collection<String> keys : layers) {
-            for (String name : beginnings(keys)) {
-                for (String variable : byLetters.getOrDefault(letters(name, name.length()), List.of())) {
-                    int end = match(name, variable);
-                    if (end > reached.getOrDefault(variable, 0)) {
-                        reached.put(variable, end);
-                        byUniform.put(variable, new LinkedHashMap<>());
-                    }
-                    Map<String, String> names = byUniform.get(variable);
-                    if (names != null && end == reached.getOrDefault(variable, 0)) {
-                        names.putIfAbsent(KeyGroups.uniform(name), name + variable.substring(end));
-                    }
+    Map<String, List<String>> spelledLike(Set<String> stored) {
+        Map<String, Fit> fits = new HashMap<>();
+        for (String name : stored) {
+            if (name.endsWith(".")) {
+                fit(name.substring(0, name.length() - 1), /* isSection= */ true, fits);
+            } else {
+                fit(name, /* isSection= */ false, fits);
+                if (!stored.contains(
+                        name + ".")) { // as an index, the variable of a first item replaces a list that is one text
+                    fit(name + "[0]", /* isSection= */ true, fits);
                 }
             }
         }
         Map<String, List<String>> spelled = new LinkedHashMap<>();
-        variables.forEach(variable -> spelled.put(
-                variable,
-                List.copyOf(
-                        byUniform.getOrDefault(variable, Map.of("", variable)).values())));
+        for (String variable : variables) {
+            Fit fit = fits.get(variable);
+            spelled.put(
+                    variable,
+                    fit == null
+                            ? List.of(variable)
+                            : List.copyOf(fit.byUniform().values()));
+        }
         return spelled;
     }
 
-    /** Those of the keys, and of what is above them, with whose letters a variable begins. */
-    private SortedSet<String> beginnings(Collection<String> keys) {
-        SortedSet<String> found = new TreeSet<>();
-        for (String stored : keys) {
-            String key = stored + "[0]"; // as an index, the variable of a first item replaces a list that is one text
-            for (int end = next(key, 0); end >= 0 && byLetters.containsKey(letters(key, end)); end = next(key, end)) {
-                found.add(key.substring(0, end));
+    private void fit(String name, boolean isSection, Map<String, Fit> fits) {
+        for (String variable : byLetters.getOrDefault(letters(name, name.length()), List.of())) {
+            int end = match(name, variable);
+            if (end == variable.length() || (end >= 0 && isSection)) {
+                Fit best = fits.merge(
+                        variable, new Fit(end, new LinkedHashMap<>()), (old, own) -> own.end() > old.end() ? own : old);
+                if (best.end() == end) {
+                    best.byUniform().putIfAbsent(KeyGroups.uniform(name), name + variable.substring(end));
+                }
             }
         }
-        return found;
     }
 
     /** Where in the variable that name ends; -1 unless it begins with the name. */
@@ -118,7 +132,7 @@ public final class VariableNames {
         return at == variable.length() || variable.charAt(at) == '.' ? at : -1;
     }
 
-    /** Where the first names of a variable's key end that have the letters of the other key; -1 if no names do. */
+    /** Returns the length of the first names of a variable's key that have the letters of the other key; -1 if none do. */
     public static int endOf(String key, String other) {
         String wanted = letters(other, other.length());
         int end = next(key, 0);

@@ -180,7 +180,7 @@ final class ComponentTexts {
             if (end > at + 1) {
                 String name = found.substring(at + 1, end);
                 String spelled = found.substring(at, found.charAt(at) == '[' ? end + 1 : end);
-                // Another variable may part the words of the key otherwise.
+                // Another variable may separate the words of the key otherwise.
                 boolean isRenamed = isVariable(found) && at + spelled.length() < found.length();
                 String child = (isRenamed ? key : found.substring(0, at)) + spelled;
                 String other = children.putIfAbsent(name, child);

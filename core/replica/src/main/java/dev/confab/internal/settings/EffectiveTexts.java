@@ -51,7 +51,7 @@ final class EffectiveTexts {
         this.guard = guard;
         this.present = present;
         this.secrets = new SecretReads(present);
-        this.hasVariables = present.hasVariables();
+        this.hasVariables = present.layers().hasVariables();
     }
 
     /** Those of an empty namespace. */
@@ -87,7 +87,7 @@ final class EffectiveTexts {
         return found;
     }
 
-    /** Where in a key that was found at or below another that one ends, whatever spelling each has. */
+    /** Returns the index in {@code found} at which {@code key} ends, in any spelling. */
     int endOf(String found, String key) {
         int end = isVariable(found) && !key.isEmpty() ? VariableNames.endOf(found, key) : -1;
         return end < 0 ? KeyNames.endOf(found, key) : end;

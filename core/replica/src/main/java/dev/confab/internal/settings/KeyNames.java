@@ -1,8 +1,5 @@
 package dev.confab.internal.settings;
 
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-
 /** How names of keys are written. */
 final class KeyNames {
 
@@ -27,13 +24,6 @@ final class KeyNames {
     static boolean isWithin(String key, String other) {
         return other.isEmpty()
                 || key.startsWith(other) && (key.length() == other.length() || isSeparator(key.charAt(other.length())));
-    }
-
-    /** All names that the key {@linkplain #isWithin is within}, from the empty one to the key itself. */
-    static Stream<String> enclosing(String key) {
-        return IntStream.rangeClosed(0, key.length())
-                .filter(end -> end == 0 || end == key.length() || isSeparator(key.charAt(end)))
-                .mapToObj(end -> key.substring(0, end));
     }
 
     /** What is next above that key, and a whole list where that would be one of its elements; empty for a key without a dot. */

@@ -52,10 +52,11 @@ record CommitChanges(GroupedCommit grouped, IntFunction<Optional<VersionedValue>
 
     /** What a commit did to the value that layers have for that key in any spelling. */
     static NavigableMap<String, KeyChange> of(LayeredView.Step step, String key) {
-        VersionedValue before =
-                step.keys().isEmpty() ? null : step.before().keys().lookup(key);
-        VersionedValue after =
-                step.keys().isEmpty() ? null : step.after().keys().lookup(key);
+        if (step.keys().isEmpty()) {
+            return new TreeMap<>();
+        }
+        VersionedValue before = step.before().keys().lookup(key);
+        VersionedValue after = step.after().keys().lookup(key);
         return new TreeMap<>(Objects.equals(before, after) ? Map.of() : Map.of(key, change(key, before, after)));
     }
 

@@ -167,12 +167,13 @@ public final class ListenerRejections {
         }
 
         public synchronized Optional<Rejection> of(String key) {
+            if (view == null || byKey.size() != 1) {
+                return Optional.ofNullable(byKey.get(key));
+            }
             // The listener of one key of layers has it in its own spelling.
-            return Optional.ofNullable(byKey.get(key))
-                    .or(() -> byKey.values().stream()
-                            .limit(view != null && byKey.size() == 1 ? 1 : 0)
-                            .filter(one -> KeyGroups.uniform(one.key()).equals(KeyGroups.uniform(key)))
-                            .findFirst());
+            return byKey.values().stream()
+                    .filter(one -> KeyGroups.uniform(one.key()).equals(KeyGroups.uniform(key)))
+                    .findFirst();
         }
 
         /** A change that a higher layer hides causes no call, unless the setting cannot use that layer's value. */

@@ -15,13 +15,17 @@ import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
 import dev.confab.model.VersionedValue;
 import dev.confab.testing.CommitHistory;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -303,6 +307,35 @@ class LayeredViewTest {
     }
 
     /** Proves that layers for each tenant or request neither fail nor cost each commit more and more. */
+    @Test
+    void shouldKeepAViewUpToDateThatIsTheOldestWhenASecondReaderWakesIt() {
+        Queue<Runnable> whileWaking = new ArrayDeque<>();
+        LayeredViews busy = new LayeredViews(
+                () -> {
+                    Optional.ofNullable(whileWaking.poll()).ifPresent(Runnable::run);
+                    return replica.state();
+                },
+                Keyring.EMPTY);
+        replica.observe(busy);
+        IntConsumer follow = number -> {
+            LayeredView view = busy.of(new Layers(List.of(), List.of("n" + number, "global")));
+            view.follow();
+            held.addAll(List.of(view, view.present()));
+        };
+        Layers layers = new Layers(List.of(), PATH);
+        IntStream.rangeClosed(0, LayeredViews.VIEWS_MAX).forEach(follow);
+        whileWaking.add(() -> {});
+        whileWaking.add(() -> {
+            held.add(busy.of(layers));
+            IntStream.range(-30, 0).forEach(follow);
+        });
+
+        LayeredView view = busy.of(layers);
+        put("global", "a", "1");
+
+        assertThat(view.present().value("a")).isEqualTo("1");
+    }
+
     @Test
     void shouldKeepSoManyViewsUpToDateAndMakeOthersWhenTheyAreRead() {
         // given

@@ -158,7 +158,7 @@ public final class KeyGroups {
     }
 
     /**
-     * Whether a key parts its digits as the beginning of another does, which has the same {@linkplain #uniform uniform} form. {@code
+     * Whether a key separates its digits as the beginning of another does, which has the same {@linkplain #uniform uniform} form. {@code
      * ip-1-11} and {@code ip-11-1} are different names to people, although voters take them for one key.
      */
     public static boolean haveSameNumbers(String key, String other) {
