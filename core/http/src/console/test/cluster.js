@@ -17,7 +17,16 @@ const classPath =
         built,
         fs.readdirSync(built).find((name) => name.endsWith('-cli.jar')),
     );
-const JAVA = ['-Xmx256m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', classPath];
+
+/** The classes that a command has loaded, which halve the start of later JVMs. Each build of the jar gets its own. */
+const ARCHIVE = path.join(built, `console-tests-${Math.trunc(fs.statSync(classPath.split(path.delimiter)[0]).mtimeMs)}.jsa`);
+const JAVA = ['-Xmx256m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xlog:disable', '-cp', classPath];
+const archiveOptions = (mayCreate) => {
+    if (fs.existsSync(ARCHIVE)) {
+        return [`-XX:SharedArchiveFile=${ARCHIVE}`];
+    }
+    return mayCreate && !process.env.CONSOLE_CLASS_PATH ? [`-XX:ArchiveClassesAtExit=${ARCHIVE}`] : [];
+};
 const MAIN = 'dev.confab.cli.Main';
 
 /** Below the ports that the system gives to connections. */
@@ -151,7 +160,7 @@ export class Cluster {
     }
 
     confab(line) {
-        return this.run('java', [...JAVA, MAIN, '--config=confab.json', '--timeout=60s', ...line.split(' ')]);
+        return this.run('java', [...archiveOptions(true), ...JAVA, MAIN, '--config=confab.json', '--timeout=60s', ...line.split(' ')]);
     }
 
     /** Sends a request as the administrator. */
@@ -193,7 +202,7 @@ export class Cluster {
     }
 
     launch(words, stream = 'stdout', sign = 'is ready') {
-        const child = spawn('java', [...JAVA, ...words], { cwd: this.home, env: this.environment });
+        const child = spawn('java', [...archiveOptions(false), ...JAVA, ...words], { cwd: this.home, env: this.environment });
         this.processes.push(child);
         let log = '';
         child.stderr.on('data', (text) => (log += text));

@@ -9,7 +9,8 @@ const WIDE = { width: 1280, height: 720 };
 
 export function startBrowser() {
     const places = process.env.PATH.split(path.delimiter).flatMap((folder) =>
-        ['chromium', 'chromium-browser', 'google-chrome'].map((name) => path.join(folder, name)),
+        // The shell needs half the processor time.
+        ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome'].map((name) => path.join(folder, name)),
     );
     return chromium.launch({ executablePath: places.find(fs.existsSync), args: ['--disable-gpu', '--disable-quic'] });
 }
