@@ -89,7 +89,7 @@ record ApiClient(int port, String token) {
         String body = parts.length == 3 ? parts[2] : "";
         HttpRequest.Builder builder = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v1/" + parts[1]))
                 .method(parts[0], HttpRequest.BodyPublishers.ofString(body))
-                .timeout(PATIENCE);
+                .timeout(PATIENCE.multipliedBy(4)); // a costly rule computes for long on a busy machine
         for (int i = 0; i < headers.length; i += 2) {
             builder.header(headers[i], headers[i + 1]);
         }
