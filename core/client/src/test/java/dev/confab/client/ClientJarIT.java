@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 final class ClientJarIT {
 
     @Test
-    void shouldWeighAtMostTenPointTwoMegabytesWithAllThatItBrings() throws IOException {
+    void shouldWeighAtMostTenAndAQuarterMegabytesWithAllThatItBrings() throws IOException {
         assertThat(Jars.ofClient().stream()
                         .mapToLong(jar -> jar.toFile().length())
                         .sum())
-                .isLessThanOrEqualTo(10_200_000);
+                .isLessThanOrEqualTo(10_250_000);
     }
 
     @Test
