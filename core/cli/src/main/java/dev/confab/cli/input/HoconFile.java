@@ -20,9 +20,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -47,10 +48,16 @@ final class HoconFile implements ConfigResolver {
     }
 
     ParsedFile read(String text) {
+        FutureTask<ParsedFile> parsed = new FutureTask<>(() -> resolve(text));
+        Thread reader = new Thread(parsed, "confab-hocon");
+        reader.setDaemon(true);
+        reader.start();
         try {
-            var parsed = CompletableFuture.supplyAsync(() -> resolve(text));
-            return parsed.orTimeout(SECONDS_MAX, TimeUnit.SECONDS).join();
-        } catch (CompletionException e) {
+            return parsed.get(SECONDS_MAX, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while " + sources.file + " was read", e);
+        } catch (ExecutionException | TimeoutException e) {
             if (e.getCause() instanceof ConfigException cause && cause.origin() != null) {
                 String said = String.valueOf(cause.getMessage());
                 said = said.replace(cause.origin().description(), "").replaceFirst("^: *", "");
