@@ -45,6 +45,7 @@ public final class Libraries {
     public static Map<String, ToIntFunction<String>> archaius(Map<String, String> values) {
         DefaultSettableConfig config = new DefaultSettableConfig();
         values.forEach(config::setProperty);
+        config.setProperty("archaius.excessiveProxiesLogging.limit", Integer.MAX_VALUE); // or it would time its log
         DefaultPropertyFactory properties = DefaultPropertyFactory.from(config);
         ConfigProxyFactory proxies = new ConfigProxyFactory(config, config.getDecoder(), properties);
         Property<Integer> size = properties.get("pool.size", Integer.class);
