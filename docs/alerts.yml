@@ -87,11 +87,11 @@ groups:
           description: "confab rollout says why."
       - alert: ConfabRolloutIsPaused
         expr: max by (cluster, confab_cluster) (confab_rollouts{phase="paused"} * on (job, instance) group_left (cluster, confab_cluster) instance:confab_info:max) > 0
-        for: 15m
-        labels: {severity: info}
+        for: 1m
+        labels: {severity: warning}
         annotations:
           summary: "A rollout in cluster {{ $labels.confab_cluster }} is paused"
-          description: "confab rollout says why. Resume or abort it."
+          description: "Its holders keep the candidates. confab rollout says why; resume or abort it."
       - alert: ConfabScheduleWasDropped
         expr: max by (cluster, confab_cluster) (increase(confab_dropped_schedules_total[10m]) * on (job, instance) group_left (cluster, confab_cluster) instance:confab_info:max) > 0
         labels: {severity: warning}

@@ -164,6 +164,12 @@ final class AlertRulesTest {
     }
 
     @Test
+    void shouldWarnOfAPausedRolloutAfterAMinute() throws IOException {
+        assertThat(Files.readString(RULES))
+                .containsPattern("ConfabRolloutIsPaused\\R.*\\R +for: 1m\\R +labels: \\{severity: warning}");
+    }
+
+    @Test
     void shouldGiveEachAlertASeverityAndTexts() throws IOException {
         List<String> alerts = Pattern.compile("- alert: ")
                 .splitAsStream(Files.readString(RULES))
