@@ -51,7 +51,7 @@ final class Delivery {
     /** Pauses before a post rather than after it, so that the position is saved at once. */
     private Result post(Event event) throws InterruptedException {
         sleeper.sleep(spacing);
-        Result result = webhook.post(event.id(), format.body(event));
+        Result result = webhook.post(event, format);
         spacing = longer(
                 format.spacing(), result instanceof Result.Answered answer ? answer.retryAfter() : Duration.ZERO);
         return result;
@@ -62,11 +62,15 @@ final class Delivery {
     }
 
     private static boolean isAccepted(Result result) {
-        return result instanceof Result.Answered answer && answer.status() / 100 == 2;
+        return result instanceof Result.Answered answer
+                && answer.status() / 100 == 2
+                && answer.error().isEmpty();
     }
 
     private static boolean isRefusal(Result result) {
-        return result instanceof Result.Answered answer && CONTENT_REFUSED.contains(answer.status());
+        return result instanceof Result.Answered answer
+                && !isAccepted(answer)
+                && (answer.status() / 100 == 2 || CONTENT_REFUSED.contains(answer.status()));
     }
 
     private static String name(Event event) {
@@ -75,17 +79,23 @@ final class Delivery {
 
     private String why(Result result) {
         if (result instanceof Result.Answered answer) {
-            return "the webhook answered " + answer.status() + advice(answer.status());
+            return "the webhook answered " + answer.status()
+                    + (answer.error().isEmpty() ? "" : " with " + answer.error()) + advice(answer);
         }
         return ((Result.Failed) result).why();
     }
 
-    private String advice(int status) {
+    private String advice(Result.Answered answer) {
+        int status = answer.status();
         if (status / 100 == 3) {
             return "; redirects are not followed, so put the final URL into the file";
-        } else if (CONTENT_REFUSED.contains(status)) {
-            return format == Format.JSON ? "; a chat needs --format chat" : "; --format chat is in Slack's format";
+        } else if (isRefusal(answer)) {
+            return format == Format.JSON
+                    ? "; a chat needs --format chat"
+                    : "; a chat that does not take Slack's format needs a relay";
         }
-        return status / 100 == 4 && status != 429 ? "; check the URL in the file, which is read for each post" : "";
+        return status / 100 == 4 && status != 429 && answer.error().isEmpty()
+                ? "; check the URL in the file, which is read for each post"
+                : "";
     }
 }

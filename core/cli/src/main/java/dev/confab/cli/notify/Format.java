@@ -37,8 +37,8 @@ enum Format {
     private static final int LINE_CODE_POINTS_MAX = 750;
 
     /** Inside a mention, a URL or a Markdown link, which chats other than Slack make in spite of the flags. */
-    private static final Pattern INSIDE_MARKUP =
-            Pattern.compile("(?i)(?<=@)|(?<=:)(?=//)|(?<=www)(?=\\.)|(?<=])(?=\\()");
+    private static final Pattern INSIDE_MARKUP = Pattern.compile("(?i)(?<=@|https?:|ftp:|mailto:|tel:)|(?<=:)(?=/)"
+            + "|(?<=www\\d{0,3})(?=\\.)|(?<=\\.)(?=\\p{L}{2,4}/)|(?<=])(?=\\()");
 
     private static final String ZERO_WIDTH_SPACE = Character.toString(0x200B);
 

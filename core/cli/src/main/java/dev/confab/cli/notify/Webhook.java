@@ -2,13 +2,18 @@ package dev.confab.cli.notify;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.confab.internal.json.JsonObject;
 import dev.confab.internal.proxy.ProxySettings;
 import dev.confab.internal.proxy.Route;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -16,10 +21,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
-/** Makes one post to a webhook. Its URL is a secret, so a result quotes neither an exception's message nor the answer. Thread-safe. */
+/** Makes one post to a webhook. Its URL is a secret, so a result quotes no exception, and at most a word of the answer. Thread-safe. */
 final class Webhook {
 
-    static final Duration RETRY_AFTER_MAX = Duration.ofHours(1);
+    private static final int ANSWER_BYTES_MAX = 16 * 1024;
 
     private final Supplier<WebhookUrl> urls;
     private final ProxySettings proxies;
@@ -28,8 +33,8 @@ final class Webhook {
     /** The result of a post. */
     sealed interface Result {
 
-        /** The receiver's answer; {@code retryAfter} is zero if it has not asked for a pause. */
-        record Answered(int status, Duration retryAfter) implements Result {}
+        /** The receiver's answer; {@code retryAfter} is zero if it has not asked for a pause, and {@code error} empty if it names none. */
+        record Answered(int status, Duration retryAfter, String error) implements Result {}
 
         record Failed(String why) implements Result {}
     }
@@ -40,7 +45,7 @@ final class Webhook {
         this.timeout = timeout;
     }
 
-    Result post(String id, String body) throws InterruptedException {
+    Result post(Event event, Format format) throws InterruptedException {
         WebhookUrl url;
         try {
             url = urls.get();
@@ -49,7 +54,8 @@ final class Webhook {
         }
         Route route = url.isLoopback() ? new Route.Direct() : proxies.routeTo(url.uri());
         try {
-            return send(open(route, url, id), body);
+            HttpURLConnection connection = open(route, url, event.id());
+            return send(connection, () -> exchange(connection, url, event, format));
         } catch (SSLException e) {
             return new Result.Failed(
                     "TLS failed; check that Java trusts the webhook's certificate, and that it names the host");
@@ -74,8 +80,8 @@ final class Webhook {
     }
 
     /** On another thread, because the connection ignores interrupts, and its timeouts do not limit an answer that trickles. */
-    private Result send(HttpURLConnection connection, String body) throws IOException, InterruptedException {
-        FutureTask<Result> exchange = new FutureTask<>(() -> exchange(connection, body));
+    private Result send(HttpURLConnection connection, Callable<Result> task) throws IOException, InterruptedException {
+        FutureTask<Result> exchange = new FutureTask<>(task);
         startDaemon(exchange);
         try {
             return exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
@@ -88,20 +94,43 @@ final class Webhook {
         }
     }
 
-    private static Result exchange(HttpURLConnection connection, String body) throws IOException {
+    private static Result exchange(HttpURLConnection connection, WebhookUrl url, Event event, Format format)
+            throws IOException {
         try (OutputStream out = connection.getOutputStream()) {
-            out.write(body.getBytes(UTF_8));
+            out.write(format.body(event).getBytes(UTF_8));
         }
         int status = connection.getResponseCode();
-        return new Result.Answered(status, retryAfter(connection));
+        try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+            String answer = in == null ? "" : new String(in.readNBytes(ANSWER_BYTES_MAX), UTF_8).strip();
+            String word = answer.matches("[a-z_]{1,40}") && !url.contains(answer) ? answer : "";
+            return new Result.Answered(
+                    status, retryAfter(connection, format), status / 100 == 2 ? errorCode(answer, format) : word);
+        }
     }
 
-    /** The header has seconds or a date. */
-    private static Duration retryAfter(HttpURLConnection answer) {
+    /** DingTalk, WeCom and Feishu refuse a post with status 200. A receiver of JSON may mean anything by {@code code}. */
+    private static String errorCode(String answer, Format format) {
+        try {
+            Map<String, ?> members = JsonObject.parse(answer).members();
+            for (String name : format == Format.CHAT ? List.of("errcode", "code") : List.of("errcode")) {
+                String code = String.valueOf(members.get(name));
+                if (!code.matches("null|0|200|")) {
+                    return code.matches("-?\\d{1,9}") ? name + " " + code : "another " + name + " than 0";
+                }
+            }
+            return "";
+        } catch (IllegalArgumentException notJson) {
+            return "";
+        }
+    }
+
+    /** The header has seconds or a date. Discord gives milliseconds, so a chat gets a lower limit. */
+    private static Duration retryAfter(HttpURLConnection answer, Format format) {
         long untilDate = answer.getHeaderFieldDate("Retry-After", 0) / 1_000
                 - Instant.now().getEpochSecond();
         long seconds = answer.getHeaderFieldLong("Retry-After", untilDate);
-        return Duration.ofSeconds(Math.max(0, Math.min(seconds, RETRY_AFTER_MAX.toSeconds())));
+        long secondsMax = format == Format.CHAT ? 60 : 3_600;
+        return Duration.ofSeconds(Math.max(0, Math.min(seconds, secondsMax)));
     }
 
     private static void startDaemon(Runnable task) {

@@ -98,6 +98,11 @@ record WebhookUrl(URI uri, Optional<String> authorization) {
         return "Basic " + Base64.getEncoder().encodeToString(decoded.getBytes(UTF_8));
     }
 
+    boolean contains(String word) {
+        byte[] login = Base64.getDecoder().decode(authorization.orElse("").replace("Basic ", ""));
+        return (uri.getSchemeSpecificPart() + new String(login, UTF_8)).contains(word);
+    }
+
     boolean isLoopback() {
         return ApiUrl.isLoopback(uri);
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.internal.json.Json;
 import dev.confab.internal.proxy.ProxySettings;
 import dev.confab.model.Token;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class DeliveryTest {
@@ -79,6 +81,72 @@ final class DeliveryTest {
         }
 
         assertThat(pauses).filteredOn(seconds -> seconds > 0).containsExactly(30L, 3_600L, 3_600L, 1L, 1L);
+    }
+
+    @Test
+    void shouldWaitAtMostAMinuteForAChat() throws InterruptedException {
+        receiver.retryAfter = "1500";
+        receiver.statuses.add(429);
+
+        delivery(Format.CHAT).deliver(event("a"));
+
+        assertThat(pauses).containsExactly(0L, 60L);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            CHAT | 200 | {"errcode": 40008}               | 200 with errcode 40008; a chat that does not take Slack's format
+            JSON | 200 | {"errcode": -1}                  | 200 with errcode -1; a chat needs
+            CHAT | 202 | {"errcode": 0, "code": "19002"}  | 202 with code 19002;
+            CHAT | 200 | {"code": "T0-B0-webhooksecret"}  | 200 with another code than 0;
+            CHAT | 410 | channel_is_archived              | 410 with channel_is_archived; retrying
+            CHAT | 404 | webhooksecret                    | 404; check the URL
+            CHAT | 401 | hunter                           | 401; check the URL
+            CHAT | 404 | two words                        | 404; check the URL
+            """)
+    void shouldSayWhyAPostWasRefusedAndRepeatIt(Format format, int status, String body, String why) throws Exception {
+        Files.writeString(file, receiver.url().replace("//", "//ann:hunter@"));
+        receiver.statuses.add(status);
+        receiver.bodies.add(body);
+
+        delivery(format).deliver(event("a"));
+
+        assertThat(receiver.posts).hasSize(2);
+        assertThat(warnings).singleElement().asString().contains("the webhook answered " + why);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            CHAT | ok
+            CHAT | ''
+            CHAT | [1]
+            CHAT | {"errcode": 0, "code": 200}
+            CHAT | {"errcode": null, "data": {"code": 7}}
+            JSON | {"code": 7}
+            """)
+    void shouldTakeAnAnswerWithoutAnErrorForADelivery(Format format, String body) throws InterruptedException {
+        receiver.bodies.add(body);
+
+        delivery(format).deliver(event("a"));
+
+        assertThat(receiver.posts).hasSize(1);
+    }
+
+    @Test
+    void shouldOfferANoticeAfterErrorCodesAndGoOnOnlyIfThatIsTaken() throws InterruptedException {
+        receiver.bodies.addAll(Collections.nCopies(Delivery.REFUSALS_MAX + 2, "{\"errcode\": 1}"));
+
+        delivery(Format.JSON).deliver(event("a"));
+
+        assertThat(receiver.accepted("type"))
+                .containsExactly("change", "change", "change", "refused", "change", "refused");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"https:~/a.invalid", "HTTP:~a.invalid", "app:~/a", "www1~.a.invalid", "a.~test/b"})
+    void shouldBreakUpWhatMattermostLinks(String broken) {
+        assertThat(Format.CHAT.body(event(broken.replace("~", ""))))
+                .contains(Json.write(broken.replace('~', '\u200b')));
     }
 
     @Test

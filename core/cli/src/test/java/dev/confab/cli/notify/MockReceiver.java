@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 
-/** A webhook on loopback that keeps what is posted. Its answers quote its URL. Thread-safe. */
+/** A webhook on loopback that keeps what is posted. By default its answers quote its URL. Thread-safe. */
 public final class MockReceiver implements AutoCloseable {
 
     public static final String SECRET = "T0-B0-webhooksecret";
@@ -34,6 +34,9 @@ public final class MockReceiver implements AutoCloseable {
 
     /** The statuses of the next answers; 200 after these. */
     public final Queue<Integer> statuses = new ConcurrentLinkedQueue<>();
+
+    /** The bodies of the next answers. */
+    final Queue<String> bodies = new ConcurrentLinkedQueue<>();
 
     volatile String retryAfter = "1";
     volatile Predicate<String> isRefused = body -> false;
@@ -95,7 +98,8 @@ public final class MockReceiver implements AutoCloseable {
             if (status != NO_ANSWER) {
                 exchange.getResponseHeaders().add("Location", url() + "-moved");
                 exchange.sendResponseHeaders(status, 0);
-                exchange.getResponseBody().write(url().getBytes(UTF_8));
+                exchange.getResponseBody()
+                        .write(Objects.requireNonNullElse(bodies.poll(), url()).getBytes(UTF_8));
             }
         }
     }
