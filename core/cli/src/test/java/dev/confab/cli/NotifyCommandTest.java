@@ -153,6 +153,62 @@ final class NotifyCommandTest {
     }
 
     @Test
+    void shouldPostEachPauseOfItsPrefixOnceAlsoIfTheRolloutHasEndedSince() {
+        RunningNotifier first = notifier().awaitOutput(READY);
+        Author bob = confab.as("bob");
+        String id = bob.rollout()
+                .because("now " + VALUE)
+                .put(ORDERS, "api-secret", VALUE)
+                .to(Audience.requests())
+                .steps(Step.percent(10), Step.percent(20))
+                .start()
+                .join();
+        bob.rollout(id).because("INC-9").pause().join();
+        awaitSummary(put("while-open"));
+        first.close();
+        bob.rollout(id).advance().join();
+        String shared = startRollout(ACME, GLOBEX);
+        for (String each : List.of(id, startRollout("proposals/" + ACME), startRollout(GLOBEX + "/a"), shared)) {
+            bob.rollout(each).resume().join();
+            bob.rollout(each).pause().join();
+        }
+        bob.rollout(id).abort().join();
+
+        notifier();
+
+        awaitSummary(put("last"));
+        assertThat(receiver.accepted().stream()
+                        .filter(event -> event.text("type").equals("rollout-paused"))
+                        .map(event -> event.text("summary")))
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .endsWith(": rollout " + id + " was paused in " + ORDERS + " (now <hidden>; rollout "
+                                        + id + " paused, step 1 of 2 (10%); by bob: INC-9)"),
+                        line -> assertThat(line).contains(id + " paused, step 2 of 2"),
+                        line -> assertThat(line).contains(shared + " was paused in " + ACME + " ("));
+    }
+
+    @Test
+    void shouldPostEachRollbackAsARollback() {
+        long before = confab.token().revision();
+        notifier().awaitOutput(READY);
+
+        for (int i = 0; i < 2; i++) {
+            put("old");
+            long revision = confab.as("bob")
+                    .rollback()
+                    .namespace(ORDERS)
+                    .to(before)
+                    .commit()
+                    .join()
+                    .revision();
+
+            awaitSummary("Revision " + revision + ": bob rolled back old in " + ORDERS);
+        }
+        assertThat(receiver.posts.get(1).body()).contains("\"action\":\"set\"", "\"rollback\":true");
+    }
+
+    @Test
     void shouldNotQuoteTheValueForWhichAnApplicationAbortedARollout() {
         notifier("--format=chat").awaitOutput(READY);
         try (Confab application = Confab.start(

@@ -1,6 +1,7 @@
 package dev.confab.cli.notify;
 
 import dev.confab.history.AuditChange;
+import dev.confab.internal.api.message.HistoryMessages;
 import dev.confab.internal.api.message.HistoryMessages.AuditedCommit;
 import dev.confab.internal.api.message.ProposalKeys;
 import dev.confab.internal.json.Json;
@@ -24,22 +25,38 @@ final class CommitEvents {
     private final AuditedCommit commit;
     private final Scope scope;
     private final Position position;
+    private final List<AuditChange> known;
     private final List<Event> events = new ArrayList<>();
 
     private CommitEvents(AuditedCommit commit, Scope scope, Position position) {
         this.commit = commit;
         this.scope = scope;
         this.position = position;
+        this.known = new ArrayList<>(commit.changes());
     }
 
-    /** The position is that of the commit. */
-    static List<Event> of(AuditedCommit commit, Scope scope, Position position) {
+    /** The position is that of the commit. The function gives the candidates of a rollout. */
+    static List<Event> of(
+            AuditedCommit commit, Function<String, List<AuditChange>> candidates, Scope scope, Position position) {
         CommitEvents all = new CommitEvents(commit, scope, position);
         all.addRollouts();
+        commit.changes().stream()
+                .filter(HistoryMessages::isPause)
+                .forEach(pause -> all.addPause(pause.key(), candidates.apply(pause.key())));
         all.addChange();
         all.addDroppedSchedule();
         commit.changes().forEach(all::addProposal);
         return all.events;
+    }
+
+    /** The commit of a pause names no namespace, key or value, so the candidates count as its changes. */
+    private void addPause(String id, List<AuditChange> candidates) {
+        known.addAll(candidates);
+        List<AuditChange> own = inScope("candidate");
+        if (!own.isEmpty()) {
+            String sentence = "rollout " + id + " was paused in " + listed(own, AuditChange::namespace);
+            add(Event.Type.ROLLOUT_PAUSED, id, sentence, keys(own).with("rollout", id));
+        }
     }
 
     /** Names nobody: the author of an automatic end is whoever started the rollout. The reason names one who ended it by hand. */
@@ -87,7 +104,13 @@ final class CommitEvents {
         List<AuditChange> changes = Stream.concat(inScope("value").stream(), inScope("order").stream())
                 .toList();
         if (!changes.isEmpty()) {
-            add(Event.Type.CHANGE, "", commit.author() + " " + listed(changes, CommitEvents::clause), keys(changes));
+            boolean isRollback = !inScope("rollback").isEmpty();
+            String what = listed(changes, change -> (isRollback ? "rolled back" : action(change)) + place(change));
+            add(
+                    Event.Type.CHANGE,
+                    "",
+                    commit.author() + " " + what,
+                    keys(changes).with("rollback", isRollback ? true : null));
         }
     }
 
@@ -122,7 +145,7 @@ final class CommitEvents {
     }
 
     private List<AuditChange> inScope(String what) {
-        return commit.changes().stream()
+        return known.stream()
                 .filter(change -> change.what().equals(what) && scope.covers(change.namespace()))
                 .filter(change -> !ProposalKeys.matches(change.key())
                         || !Prefixes.covers(scope.proposalsRoot(), change.namespace()))
@@ -131,7 +154,7 @@ final class CommitEvents {
     }
 
     private void add(Event.Type type, String subject, String sentence, Map<String, Object> details) {
-        String reason = Reasons.of(commit);
+        String reason = Reasons.of(commit, known);
         events.add(new Event(
                 type,
                 position,
@@ -155,8 +178,8 @@ final class CommitEvents {
                 .with("action", change.what().matches("value|order") ? action(change) : null);
     }
 
-    private static String clause(AuditChange change) {
-        return action(change) + (change.key().isEmpty() ? " " : " " + change.key() + " in ") + change.namespace();
+    private static String place(AuditChange change) {
+        return (change.key().isEmpty() ? " " : " " + change.key() + " in ") + change.namespace();
     }
 
     private static String action(AuditChange change) {

@@ -21,6 +21,7 @@ record Event(Type type, Position position, String subject, String summary, Map<S
         CHANGE,
         PROPOSAL_OPENED,
         PROPOSAL_CLOSED,
+        ROLLOUT_PAUSED,
         ROLLOUT_PROMOTED,
         ROLLOUT_ABORTED,
         /** The node does not say which rollout, or how it ended. */

@@ -2,14 +2,18 @@ package dev.confab.cli.notify;
 
 import dev.confab.cli.client.ApiRequest;
 import dev.confab.cli.client.ClusterClient;
+import dev.confab.history.AuditChange;
 import dev.confab.internal.api.message.BrowseMessages.ActivityView;
 import dev.confab.internal.api.message.BrowseMessages.RightView;
 import dev.confab.internal.api.message.HistoryMessages.AuditView;
 import dev.confab.internal.api.message.NodeMessages.HeadView;
+import dev.confab.internal.api.message.Problem;
+import dev.confab.internal.api.message.RolloutMessages.RolloutDifferences;
 import dev.confab.internal.http.Response;
 import dev.confab.internal.json.JsonObject;
 import dev.confab.model.Token;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -59,6 +63,23 @@ final class HistoryClient {
         return activity.changed() || !"ready".equals(answer.headers().get("Confab-Connection"))
                 ? Optional.empty()
                 : Optional.of(Token.parse(activity.position()).revision());
+    }
+
+    /** Empty if the rollout has ended so long ago that the node has forgotten it. */
+    List<AuditChange> candidates(String rollout) {
+        try {
+            ApiRequest request = ApiRequest.get("rollouts", rollout, "differences");
+            return cluster.send(request, RolloutDifferences.class).differences().stream()
+                    .flatMap(all -> all.changes().stream()
+                            .map(one -> new AuditChange(
+                                    "candidate", all.namespace(), one.key(), one.before(), one.after())))
+                    .toList();
+        } catch (Problem e) {
+            if (e.type() == Problem.Type.NOT_FOUND || e.type() == Problem.Type.HISTORY_GONE) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 
     /** Without {@code in}, which can neither name the proposals too, nor find the commits that a busy namespace has dropped. */

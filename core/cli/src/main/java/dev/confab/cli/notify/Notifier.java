@@ -168,7 +168,7 @@ final class Notifier {
 
     private Step step(AuditedCommit commit) {
         Position end = position.at(commit.revision()).withLastSeen(commit);
-        return new Step(CommitEvents.of(commit, scope, end), end);
+        return new Step(CommitEvents.of(commit, history::candidates, scope, end), end);
     }
 
     private void deliver(Window<Step> window) throws InterruptedException {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 /** {@code confab notify}, which runs until it is stopped. */
 @Command(
         description = {
-            "Posts changes, proposals, ended rollouts and dropped schedules to a webhook.",
+            "Posts changes, proposals, paused and ended rollouts, and dropped schedules to a webhook.",
             "Needs --url, and a token that may read the prefix. Sends no values, and runs until it is stopped."
         },
         footer = {

@@ -5,6 +5,7 @@ import dev.confab.history.AuditChange;
 import dev.confab.internal.api.message.HistoryMessages.AuditedCommit;
 import dev.confab.internal.state.rollout.RolloutReason;
 import dev.confab.internal.text.Passwords;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -16,10 +17,11 @@ final class Reasons {
 
     private Reasons() {}
 
-    static String of(AuditedCommit commit) {
+    /** Hides the secrets that those changes have. */
+    static String of(AuditedCommit commit, List<AuditChange> changes) {
         String reason = CONSOLE_MARK.matcher(commit.reason()).replaceFirst("");
         reason = RolloutReason.withoutWordsOfApplication(reason, isByNode(commit), "see confab rollout show");
-        for (AuditChange change : commit.changes()) {
+        for (AuditChange change : changes) {
             if (change.what().equals("value") || change.what().equals("candidate")) {
                 reason = without(without(reason, change.key(), change.before()), change.key(), change.after());
             }

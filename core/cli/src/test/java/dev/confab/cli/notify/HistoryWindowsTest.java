@@ -29,7 +29,8 @@ final class HistoryWindowsTest {
         Position position = Position.of("shop", "prod", Token.NOWHERE);
         Scope scope = new Scope("prod", "proposals", false);
 
-        Window<List<Event>> window = history.after(5, 7, commit -> CommitEvents.of(commit, scope, position));
+        Window<List<Event>> window =
+                history.after(5, 7, commit -> CommitEvents.of(commit, id -> List.of(), scope, position));
 
         assertThat(window.gap()).isEmpty();
         assertThat(window.entries().stream().flatMap(List::stream).map(Event::summary))

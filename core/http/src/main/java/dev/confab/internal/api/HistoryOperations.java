@@ -10,6 +10,7 @@ import dev.confab.history.HistoryRange;
 import dev.confab.history.KeyMove;
 import dev.confab.history.PastCommit;
 import dev.confab.history.PastView;
+import dev.confab.internal.api.message.HistoryMessages;
 import dev.confab.internal.api.message.HistoryMessages.AuditView;
 import dev.confab.internal.api.message.HistoryMessages.AuditedCommit;
 import dev.confab.internal.api.message.HistoryMessages.ChangeView;
@@ -206,7 +207,10 @@ final class HistoryOperations {
 
     /** Scheduled changes and rollouts have no namespace in the audit, since they may concern several. The grants and rollouts of a shared layer may concern other tenants. */
     private static boolean mayRead(Call call, AuditChange change) {
-        if (change.namespace().isEmpty() || SystemNamespaces.isReserved(change.namespace())) {
+        if (HistoryMessages.isPause(change)) { // whoever reads a part of the rollout may have to act
+            return Rollouts.find(call.state(), change.key()).stream()
+                    .anyMatch(rollout -> rollout.namespaces().stream().anyMatch(call::mayReadBelow));
+        } else if (change.namespace().isEmpty() || SystemNamespaces.isReserved(change.namespace())) {
             return call.mayRead(Grant.EVERYTHING);
         }
         return BEYOND_EXACT_READ.contains(change.what())

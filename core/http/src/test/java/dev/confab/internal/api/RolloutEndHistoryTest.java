@@ -25,6 +25,19 @@ final class RolloutEndHistoryTest extends SharedCluster {
     }
 
     @Test
+    void shouldShowAPauseOnlyToThoseWhoReadAPartOfTheRollout() {
+        String id = start("prod/team/paused", "prod/foreign/paused");
+        served.voter.rollout(id).resume().join();
+
+        long pause = served.voter.rollout(id).pause().join().revision();
+
+        assertThat(ends(served.team, pause)).containsExactly(id + " paused");
+        assertThat(history(served.team, pause).text()).doesNotContain("foreign");
+        assertThat(ends(served.orders, pause)).isEmpty();
+        abort(id);
+    }
+
+    @Test
     void shouldNameAnEndAfterTheClusterHasForgottenTheRollout() {
         String id = start("prod/team/old");
         long end = abort(id);

@@ -4,6 +4,7 @@ import dev.confab.history.AuditChange;
 import dev.confab.history.ExpiryChange;
 import dev.confab.history.KeyMove;
 import dev.confab.internal.json.Json;
+import dev.confab.rollout.RolloutPhase;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,13 @@ import java.util.Optional;
 
 /** What has changed. */
 public interface HistoryMessages {
+
+    /** Whether that change pauses a running rollout. */
+    static boolean isPause(AuditChange change) {
+        return change.what().equals("rollout")
+                && change.before().orElse("").startsWith(RolloutPhase.RUNNING.toString())
+                && change.after().orElse("").startsWith(RolloutPhase.PAUSED.toString());
+    }
 
     record ChangeView(String key, Optional<String> before, Optional<String> after, Optional<Long> version) {
 

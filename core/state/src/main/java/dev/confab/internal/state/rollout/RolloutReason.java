@@ -14,9 +14,9 @@ public final class RolloutReason {
 
     private static final String SEPARATOR = "; ";
 
-    /** The groups are all before the note, and who has decided or failed. The leader may have named the note's source first. */
-    private static final Pattern ABORT =
-            Pattern.compile("(?s)(rollout r\\d\\S* aborted, [^;]*; )(?:\\[from [^]]*] )?(.*?): ");
+    /** The groups are all before the note, its first clause, and the colon after that. The leader may have named the note's source first. */
+    private static final Pattern STOP = Pattern.compile("(?s)(rollout r\\d\\S* (?:aborted|paused), [^;]*; )"
+            + "(?:\\[from [^]]*] )?((?:too little evidence: )?.*?)(: |\\z)");
 
     private static final String BY = "by ";
 
@@ -43,16 +43,18 @@ public final class RolloutReason {
     }
 
     /**
-     * Replaces the words with which an application has caused an abort, since they may quote any value.
+     * Replaces the words with which an application has caused an abort or a pause, since they may quote any value.
      *
      * @param isByNode whether a node is the commit's author. An application that closes aborts a rollout as a person would
      */
     public static String withoutWordsOfApplication(String reason, boolean isByNode, String replacement) {
-        Matcher abort = ABORT.matcher(reason);
+        Matcher stop = STOP.matcher(reason);
         // The rollout's own reason may quote an earlier abort.
-        for (int from = 0; abort.find(from); from = abort.end(1)) {
-            if (isByNode || !abort.group(2).startsWith(BY)) {
-                return reason.substring(0, abort.end(1)) + abort.group(2) + ": " + replacement;
+        for (int from = 0; stop.find(from); from = stop.end(1)) {
+            if (isByNode || !stop.group(2).startsWith(BY)) {
+                return reason.substring(0, stop.end(1))
+                        + stop.group(2)
+                        + (stop.group(3).isEmpty() ? "" : ": " + replacement);
             }
         }
         return reason;
