@@ -18,6 +18,8 @@ public final class CountedRequest {
     /** Whether it has had bad candidates, so that no later trial may compare with it. */
     private volatile boolean isDiscarded;
 
+    private volatile boolean hidesFailures;
+
     CountedRequest(RequestLog log, Supplier<RequestState> probe, long beganNanos) {
         this.log = log;
         this.probe = probe;
@@ -27,6 +29,15 @@ public final class CountedRequest {
     /** Says how it has ended. Of later calls only a failure counts, in place of the earlier end. */
     public void end(RequestState how) {
         log.onEnd(this, how);
+    }
+
+    /** Says before its end that it may fail with status 200, so that its answer vouches for nothing. */
+    public void markAsHidingFailures() {
+        hidesFailures = true;
+    }
+
+    boolean hidesFailures() {
+        return hidesFailures;
     }
 
     void discard() {

@@ -84,6 +84,10 @@ record NodeReport(
             return new Finding(keys, NOT_APPLIED, servedStep, fault, reason, cause);
         }
 
+        Finding with(RequestCoverage exact) {
+            return new Finding(keys, wellNanos, servedStep, fault, pendingReason, exact);
+        }
+
         Finding wellFor(long nanos) {
             return new Finding(keys, nanos, servedStep, fault, "", coverage);
         }
@@ -108,7 +112,7 @@ record NodeReport(
         return about(rollout).gap(hasCheck);
     }
 
-    /** The second and fourth part have the findings in the order of the first. Two parts suffice, or the faults of a client of 0.10.0 would go unseen. */
+    /** The second, fourth and fifth part have the findings in the order of the first. Two parts suffice, or the faults of a client of 0.10.0 would go unseen. */
     byte[] encode() {
         WireWriter writer = WireWriter.create()
                 .writeByte(FORMAT)
@@ -130,8 +134,9 @@ record NodeReport(
                 .writeString(finding.pendingReason));
         writer.writeCount(quotedByRollout.size());
         quotedByRollout.forEach((id, quoted) -> writer.writeString(id).writeList(quoted, WireWriter::writeString));
-        byRollout.forEach((id, finding) -> writer.writeByte(finding.coverage.code())
+        byRollout.forEach((id, finding) -> writer.writeByte(finding.coverage.olderCode())
                 .writeBytes(finding.keys.surelyNeedingRestart().toByteArray()));
+        byRollout.forEach((id, finding) -> writer.writeByte(finding.coverage.code()));
         return writer.toBytes();
     }
 
@@ -152,6 +157,9 @@ record NodeReport(
             Map<String, List<String>> quoted = readQuoted(reader);
             if (reader.remaining() > 0) {
                 findings.replaceAll((id, earlier) -> readFourthPart(reader, earlier));
+            }
+            if (reader.remaining() > 0) {
+                findings.replaceAll((id, earlier) -> earlier.with(RequestCoverage.of(reader.readByte())));
             }
             return new NodeReport(start, canVote, role, hasCheck, keyPrefixes, findings, quoted);
         });

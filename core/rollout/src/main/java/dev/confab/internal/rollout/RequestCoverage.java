@@ -13,12 +13,16 @@ enum RequestCoverage {
     /** Also if the application started with the candidates. */
     TOO_FEW_BEFORE(3, "too few earlier requests to compare with"),
     FAILED_BEFORE(4, "too many earlier errors to compare with"),
-    /** More requests than before are slow, but not most. */
+    /** More requests than before are slow, but only briefly, or chance may explain it. */
     SLOW(5, "too many slow requests"),
     MOSTLY_BAD(6, "most requests fail or are slow"),
     MOSTLY_REFUSED(7, "almost all requests get a 4xx"),
     /** The application requires evidence, and has none. */
-    REQUIRED(8, "it requires evidence, and has none");
+    REQUIRED(8, "it requires evidence, and has none"),
+    /** The rise of slow requests is lasting and significant. */
+    SLOWER(9, "clearly more requests are slow"),
+    /** Without its requests of GraphQL and gRPC, it has too few. */
+    FAILURES_HIDDEN(10, "GraphQL or gRPC hides failures");
 
     private final int code;
     private final String gap;
@@ -37,9 +41,14 @@ enum RequestCoverage {
         return code;
     }
 
+    /** What release 1.1.0 is told. Its leader lets {@code resume} pass only the doubts that it knows. */
+    int olderCode() {
+        return this == SLOWER ? MOSTLY_BAD.code : code;
+    }
+
     /** Whether the candidates may well be bad, without a proof. The holder is then pending. */
     boolean isDoubt() {
-        return this == MOSTLY_BAD || this == MOSTLY_REFUSED;
+        return this == MOSTLY_BAD || this == MOSTLY_REFUSED || this == SLOWER;
     }
 
     /** Why a holder that has applied the candidates is pending; empty if this is no reason. */
@@ -49,6 +58,6 @@ enum RequestCoverage {
 
     /** Why the holder cannot be called well; empty if it can. */
     String gap(boolean hasOwnCheck) {
-        return this == NOT_COUNTED && hasOwnCheck ? "" : gap;
+        return (this == NOT_COUNTED || this == FAILURES_HIDDEN) && hasOwnCheck ? "" : gap;
     }
 }

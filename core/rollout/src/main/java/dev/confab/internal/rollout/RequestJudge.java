@@ -5,14 +5,14 @@ import java.util.Optional;
 
 /**
  * Compares the requests of one trial with those before it. What is proved is a {@link #fault}, which aborts. If most requests are bad without
- * that proof, its {@link #coverage} is a doubt, for which the step waits. Confined to the node loop.
+ * that proof, or clearly more are slow, its {@link #coverage} is a doubt, for which the step waits. Confined to the node loop.
  */
 final class RequestJudge {
 
     /** Fewer requests prove nothing. */
     static final int REQUESTS_MIN = 10;
 
-    /** For how long most requests must be slow. */
+    /** For how long requests must be slow. */
     static final int SLOW_SECONDS_MIN = 10;
 
     /** A small pool that hangs lets only a few requests begin. */
@@ -35,12 +35,14 @@ final class RequestJudge {
         final double exposedShare;
         final RequestTally tally;
         final Streak slow = new Streak(RequestCount::slowShare, MOST);
+        final Streak slower;
         final Streak bad = new Streak(RequestCount::badOrOverdueShare, MOST);
         final Streak refused = new Streak(RequestCount::refusedShare, ALMOST_ALL);
         RequestTally.Reading last = RequestTally.Reading.NONE;
 
         StepCounts(double exposedShare, long sinceNanos) {
             this.exposedShare = exposedShare;
+            this.slower = new Streak(RequestCount::slowShare, earlier.slow.highest() + riseMax * exposedShare);
             this.tally = new RequestTally(sinceNanos, earlier.limits(log.nowNanos()), earlier.acceptsStreams());
             log.attach(tally);
         }
@@ -67,6 +69,7 @@ final class RequestJudge {
         log.poll(nowNanos);
         step.last = step.tally.read(log.open(), earlier.limits(nowNanos), nowNanos);
         step.slow.step(since(), step.last.hanging());
+        step.slower.step(since(), step.last.hanging());
         step.bad.step(since(), 0);
         step.refused.step(since(), 0);
     }
@@ -75,13 +78,19 @@ final class RequestJudge {
     Optional<String> fault() {
         if (earlier.errors.isClearlyExceeded(since().errorShare(), rise())) {
             return Optional.of("server errors rose from " + earlier.errors.whole() + " to " + since().errorShare());
-        } else if (step.slow.seconds() >= SLOW_SECONDS_MIN
-                && earlier.areEnough()
-                && earlier.slow.isClearlyExceeded(step.slow.share(), rise())) {
-            return Optional.of("requests without an answer within " + limit() + " rose from " + earlier.slow.whole()
-                    + " to " + step.slow.share());
         }
-        return Optional.empty();
+        return isLastingRise(step.slow) ? Optional.of(describe(step.slow)) : Optional.empty();
+    }
+
+    private boolean isLastingRise(Streak slow) {
+        return slow.seconds() >= SLOW_SECONDS_MIN
+                && earlier.areEnough()
+                && earlier.slow.isClearlyExceeded(slow.share(), rise());
+    }
+
+    private String describe(Streak slow) {
+        return "requests without an answer within " + limit() + " rose from " + earlier.slow.whole() + " to "
+                + slow.share();
     }
 
     RequestCoverage coverage() {
@@ -89,16 +98,26 @@ final class RequestJudge {
             return RequestCoverage.MOSTLY_BAD;
         } else if (isMostlyRefused()) {
             return RequestCoverage.MOSTLY_REFUSED;
-        }
-        long decided = since().decided();
-        double failing = step.exposedShare
-                + (1 - step.exposedShare) * earlier.errors.whole().value();
-        if (!earlier.errors.isClearlyExceeded(new Share(Math.round(decided * failing), decided), rise())) {
+        } else if (isLastingRise(step.slower) && !step.slower.isBurst()) {
+            return RequestCoverage.SLOWER;
+        } else if (!wouldNoticeFailuresOf(step.exposedShare)) {
             return expectedCoverage(earlier);
         } else if (earlier.errors.isExceeded(since().errorShare(), rise())) {
             return RequestCoverage.TOO_FEW;
+        } else if (earlier.slow.isExceeded(since().slowShare(), rise())) {
+            return RequestCoverage.SLOW;
         }
-        return earlier.slow.isExceeded(since().slowShare(), rise()) ? RequestCoverage.SLOW : RequestCoverage.COMPARED;
+        double visibleShare = 1 - new Share(step.last.hidingFailures(), since().decided()).value();
+        return wouldNoticeFailuresOf(step.exposedShare * visibleShare)
+                ? RequestCoverage.COMPARED
+                : RequestCoverage.FAILURES_HIDDEN;
+    }
+
+    /** Whether it would be a fault if that share of the requests had failed, and the others as often as before. */
+    private boolean wouldNoticeFailuresOf(double share) {
+        long decided = since().decided();
+        double failing = share + (1 - share) * earlier.errors.whole().value();
+        return earlier.errors.isClearlyExceeded(new Share(Math.round(decided * failing), decided), rise());
     }
 
     /** The coverage of a trial that has too few requests. */
@@ -111,6 +130,9 @@ final class RequestJudge {
 
     /** Says what it has counted. */
     String figures() {
+        if (coverage() == RequestCoverage.SLOWER) {
+            return describe(step.slower);
+        }
         RequestCount since = since();
         return "of " + since.requests() + " requests, " + since.errors() + " failed, " + since.slow()
                 + " had no answer within " + limit() + ", " + since.overdue() + " more took unusually long, "

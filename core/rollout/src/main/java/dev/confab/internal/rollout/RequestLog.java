@@ -104,6 +104,9 @@ public final class RequestLog {
         }
         for (RequestTally tally : tallies) {
             if (tally.covers(request.beganNanos)) {
+                if (earlier == RequestState.WAITING && request.hidesFailures()) {
+                    tally.addHidingFailures();
+                }
                 tally.add(change(
                         earlier,
                         state,

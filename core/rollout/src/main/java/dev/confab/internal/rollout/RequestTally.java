@@ -3,6 +3,7 @@ package dev.confab.internal.rollout;
 import dev.confab.internal.rollout.EarlierRequests.Limits;
 import dev.confab.internal.rollout.RequestCount.Pace;
 import java.util.Collection;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the requests that begin during one trial. Thread-safe. */
 final class RequestTally {
@@ -10,12 +11,16 @@ final class RequestTally {
     private final long sinceNanos;
     private final boolean acceptsStreams;
     private final RequestCount.Sum ended = new RequestCount.Sum();
+    private final LongAdder endedHidingFailures = new LongAdder();
     private volatile Limits limits;
 
-    /** @param hanging how many of the slow requests are still open */
-    record Reading(RequestCount count, long hanging) {
+    /**
+     * @param hanging how many of the slow requests are still open
+     * @param hidingFailures how many of the decided requests are of GraphQL or gRPC
+     */
+    record Reading(RequestCount count, long hanging, long hidingFailures) {
 
-        static final Reading NONE = new Reading(RequestCount.NONE, 0);
+        static final Reading NONE = new Reading(RequestCount.NONE, 0, 0);
     }
 
     /** @param acceptsStreams whether they are usual; if not, an answer that begins and goes on may hang */
@@ -44,6 +49,11 @@ final class RequestTally {
         return waitedNanos > present.overdueNanos() || isUnusualStream ? Pace.OVERDUE : Pace.IN_TIME;
     }
 
+    /** Call it before that request is added, so that no reading takes it for evidence. */
+    void addHidingFailures() {
+        endedHidingFailures.increment();
+    }
+
     void add(RequestCount count) {
         ended.add(count);
     }
@@ -52,6 +62,7 @@ final class RequestTally {
     Reading read(Collection<CountedRequest> open, Limits next, long nowNanos) {
         limits = next;
         RequestCount count = ended.get();
+        long hiding = endedHidingFailures.sum();
         long all = 0;
         long slow = 0;
         long overdue = 0;
@@ -60,9 +71,10 @@ final class RequestTally {
                 Pace pace = paceOf(RequestState.WAITING, nowNanos - request.beganNanos);
                 all++;
                 slow += pace == Pace.SLOW ? 1 : 0;
+                hiding += pace == Pace.SLOW && request.hidesFailures() ? 1 : 0;
                 overdue += pace == Pace.OVERDUE ? 1 : 0;
             }
         }
-        return new Reading(count.plus(new RequestCount(all, 0, slow, overdue, 0, all - slow)), slow);
+        return new Reading(count.plus(new RequestCount(all, 0, slow, overdue, 0, all - slow)), slow, hiding);
     }
 }

@@ -279,8 +279,11 @@ final class RolloutJudge {
     private Optional<Command> pauseForDoubts(List<PeerId> doubting, Reports reports) {
         String why = reports.gaps(rollout.id(), doubting.stream()).collect(Collectors.joining("; ")) + " ("
                 + reports.of(doubting.get(0)).about(rollout.id()).pendingReason() + ")";
-        Optional<Command> pause =
-                pauseAfter(evidenceNanosMax(), why + "; abort it, or resume it if the candidates are not the cause");
+        boolean areOnlySlower = doubting.stream()
+                .allMatch(node -> reports.of(node).about(rollout.id()).coverage() == RequestCoverage.SLOWER);
+        String advice = "; abort it, or resume it if the candidates are not the cause"
+                + (areOnlySlower ? " or are meant to be slower" : "");
+        Optional<Command> pause = pauseAfter(evidenceNanosMax(), why + advice);
         pausedFor = pause.isPresent() ? doubting : List.of();
         return pause;
     }

@@ -1,5 +1,7 @@
 package dev.confab.internal.rollout;
 
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.function.Function;
 
 /**
@@ -8,6 +10,13 @@ import java.util.function.Function;
  */
 final class Streak {
 
+    /** So many seconds may be pauses of the collector, or a cold start. */
+    private static final int BURST_SECONDS = RequestJudge.SLOW_SECONDS_MIN - 1;
+
+    /** If those have more of the excess, the other seconds may be noise. */
+    private static final double BURST_SHARE_MAX = 0.8;
+
+    private final Queue<Double> highestExcesses = new PriorityQueue<>();
     private final Function<RequestCount, Share> kind;
     private final double shareMin;
     private RequestCount start = RequestCount.NONE;
@@ -26,10 +35,15 @@ final class Streak {
      */
     void step(RequestCount since, long open) {
         boolean hasGrown = kind.apply(since).hits() > kind.apply(end).hits();
+        highestExcesses.add(Math.max(0, excess(kind.apply(since.minus(end)))));
+        if (highestExcesses.size() > BURST_SECONDS) {
+            highestExcesses.remove();
+        }
         end = since;
         if (share().value() <= shareMin) {
             start = since;
             seconds = 0;
+            highestExcesses.clear();
         } else if (hasGrown || 2 * open > share().hits()) {
             seconds++;
         }
@@ -42,6 +56,16 @@ final class Streak {
     /** In how many of its seconds there were such requests. A pause of the collector makes many slow, but in one step. */
     int seconds() {
         return seconds;
+    }
+
+    /** Whether its few worst seconds explain it. */
+    boolean isBurst() {
+        return highestExcesses.stream().mapToDouble(Double::doubleValue).sum() > BURST_SHARE_MAX * excess(share());
+    }
+
+    /** How many more requests are of this kind than the given share allows. */
+    private double excess(Share share) {
+        return share.hits() - shareMin * share.requests();
     }
 
     /** Whether it clearly differs from the trial before it. */

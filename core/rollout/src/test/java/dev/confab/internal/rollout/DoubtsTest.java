@@ -53,6 +53,23 @@ final class DoubtsTest {
     }
 
     @Test
+    void shouldPauseEachStepForSlowerRequestsAndPassItWhenResumed() {
+        PeerId holder = fleet.holders().get(0);
+        fleet.coverages.put(holder, RequestCoverage.SLOWER);
+
+        for (int step = 1; step <= 2; step++) {
+            fleet.run(2 * PAUSE_SECONDS);
+            assertThat(fleet.summary())
+                    .startsWith("paused, step " + step)
+                    .contains("clearly more requests are slow on " + holder, "meant to be slower");
+            fleet.control(RolloutAction.RESUME);
+        }
+        fleet.run(PAUSE_SECONDS);
+
+        assertThat(fleet.summary()).startsWith("promoted").contains("clearly more requests are slow on " + holder);
+    }
+
+    @Test
     void shouldNotBeOverruledByResumingAPauseThatSomebodyMade() {
         doubt(0);
         fleet.run(OBSERVED_SECONDS + 10);

@@ -3,6 +3,7 @@ package dev.confab.internal.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.internal.gossip.wire.WireWriter;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,17 @@ final class NodeReportTest {
     void shouldAddNewFieldsOnlyAtTheEnd() {
         assertThat(REPORT.encode()).startsWith(RELEASED);
         assertThat(NodeReport.decode(REPORT.encode())).isEqualTo(REPORT);
+    }
+
+    @Test
+    void shouldReportSlowerRequestsToThePreviousReleaseAsADoubtThatItKnows() {
+        NodeReport.Finding slower = REPORT.about("r2").pending(RequestCoverage.SLOWER, "figures");
+        byte[] bytes =
+                new NodeReport(7, false, NodeReport.Role.FOLLOWER, false, List.of(), Map.of("r2", slower)).encode();
+        byte[] withoutLastPart = Arrays.copyOf(bytes, bytes.length - 1);
+
+        assertThat(NodeReport.decode(bytes).about("r2")).isEqualTo(slower);
+        assertThat(NodeReport.decode(withoutLastPart).about("r2")).isEqualTo(slower.with(RequestCoverage.MOSTLY_BAD));
     }
 
     @Test

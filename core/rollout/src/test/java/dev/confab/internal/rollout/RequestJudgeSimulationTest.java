@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.confab.fixtures.Seeds;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,22 +22,49 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class RequestJudgeSimulationTest {
 
     private static final int STEP_SECONDS = 300;
+
+    /** For how long after its observation time a step waits for a doubt to end, before it pauses. */
+    private static final long WAIT_SECONDS = STEP_SECONDS + RolloutJudge.PATIENCE_NANOS / Traffic.SECOND;
+
     private static final int[] STEPS_BY_HOLDER = {3, 2, 1, 1};
 
-    /** A bound only prevents aborts, so the result for zero holds for every bound. */
+    /** The bound is zero, which is the strictest. The allowances shrink with the number of seeds, so a single seed has none. */
     @Test
-    void shouldAbortAtMostOneOfTenThousandGoodRollouts() {
-        long[] aborted = Seeds.upTo(10_000)
-                .parallel()
-                .filter(seed -> {
-                    Service service = new Service(seed, 1, 0.2);
-                    return Arrays.stream(STEPS_BY_HOLDER)
-                            .anyMatch(steps ->
-                                    service.run(Value.GOOD, steps, 0).fault().isPresent());
-                })
-                .toArray();
+    void shouldAbortAtMostOneAndPauseAtMostAHundredOfTenThousandGoodRollouts() {
+        int rollouts = (int) Seeds.upTo(10_000).count();
 
-        assertThat(aborted).as("the seeds of aborted rollouts").hasSizeLessThanOrEqualTo(1);
+        Map<Outcome, List<Long>> seeds =
+                Seeds.upTo(10_000).parallel().boxed().collect(Collectors.groupingBy(this::rollOutAGoodValue));
+
+        List<Long> aborted = seeds.getOrDefault(Outcome.ABORTED, List.of());
+        List<Long> paused = seeds.getOrDefault(Outcome.PAUSED, List.of());
+        System.out.println(
+                "Of " + rollouts + " good rollouts, " + aborted.size() + " aborted and " + paused.size() + " paused");
+        assertThat(aborted).as("the seeds of aborted rollouts").hasSizeLessThanOrEqualTo(rollouts / 10_000);
+        assertThat(paused).as("the seeds of paused rollouts").hasSizeLessThanOrEqualTo(rollouts / 100);
+    }
+
+    /** A rollout that pauses is resumed, so it can still be aborted. */
+    private Outcome rollOutAGoodValue(long seed) {
+        Service service = new Service(seed, 1, 0.2);
+        for (int steps : STEPS_BY_HOLDER) {
+            if (service.run(Value.GOOD, steps, 0).fault().isPresent()) {
+                return Outcome.ABORTED;
+            }
+        }
+        return service.hasPaused ? Outcome.PAUSED : Outcome.PROMOTED;
+    }
+
+    @Test
+    void shouldPauseAValueThatHangsAThirdInItsFirstStep() {
+        Seeds.each(100, seed -> {
+            Service service = new Service(seed, 1, 0.2);
+            service.isAlwaysUp = true;
+            RequestJudge judge = service.run(Value.HANGING_A_THIRD, 1, 0.05);
+            assertThat(service.hasPaused || judge.fault().isPresent())
+                    .as(judge.figures())
+                    .isTrue();
+        });
     }
 
     @ParameterizedTest
@@ -66,11 +95,19 @@ final class RequestJudgeSimulationTest {
         });
     }
 
+    enum Outcome {
+        PROMOTED,
+        PAUSED,
+        ABORTED
+    }
+
     enum Value {
         GOOD,
         FAILING,
         FAILING_A_FIFTH,
         HANGING,
+        /** Their callers give up after a minute. */
+        HANGING_A_THIRD,
         /** Each answer takes a minute. */
         CRAWLING
     }
@@ -91,6 +128,7 @@ final class RequestJudgeSimulationTest {
 
         private final double shape;
         private boolean isAlwaysUp;
+        private boolean hasPaused;
         private Traffic traffic = new Traffic();
         private int coldSeconds;
 
@@ -116,16 +154,32 @@ final class RequestJudgeSimulationTest {
                 coldSeconds = Math.max(coldSeconds, random.nextInt(6));
             }
             double[] errors = value == Value.FAILING_A_FIFTH ? distribution(1 - 0.8 * (1 - errorShare)) : usual;
-            for (int second = 0; second < steps * STEP_SECONDS && judge.fault().isEmpty(); second++) {
+            for (int step = 0; step < steps; step++) {
+                runStep(judge, value, errors);
+            }
+            return judge;
+        }
+
+        private void runStep(RequestJudge judge, Value value, double[] errors) {
+            for (int second = 0; judge.fault().isEmpty(); second++) {
+                if (second >= STEP_SECONDS && !judge.coverage().isDoubt()) {
+                    return;
+                } else if (second == STEP_SECONDS + WAIT_SECONDS) {
+                    hasPaused = true;
+                    return;
+                }
                 switch (value) {
                     case GOOD, FAILING_A_FIFTH -> serve(errors);
                     case FAILING -> traffic.quick(rate, RequestState.FAILED);
                     case HANGING -> traffic.begin(Math.min(rate, 20), Traffic.NEVER, RequestState.ANSWERED);
+                    case HANGING_A_THIRD -> {
+                        traffic.quick(2L * Math.min(rate, 20), RequestState.ANSWERED);
+                        traffic.begin(Math.min(rate, 20), 60, RequestState.ABANDONED);
+                    }
                     case CRAWLING -> traffic.begin(Math.min(rate, 20), 60, RequestState.ANSWERED);
                 }
                 traffic.tick();
             }
-            return judge;
         }
 
         private void serve(double[] errorDistribution) {

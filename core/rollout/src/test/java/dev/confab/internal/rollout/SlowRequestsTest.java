@@ -92,22 +92,83 @@ final class SlowRequestsTest {
         traffic.begin(200, 0.1, ANSWERED);
 
         traffic.pause(30);
-        traffic.run(15, this::quickRequests);
-
-        assertThat(judge.fault()).isEmpty();
-    }
-
-    @Test
-    void shouldNotCallAHolderWellWhoseRequestsAreOftenSlow() {
-        RequestJudge judge = afterQuickRequests();
-
-        traffic.run(60, () -> {
-            traffic.quick(7, ANSWERED);
-            traffic.begin(3, 4, ANSWERED);
-        });
+        traffic.run(30, this::quickRequests);
 
         assertThat(judge.fault()).isEmpty();
         assertThat(judge.coverage()).isEqualTo(RequestCoverage.SLOW);
+    }
+
+    @Test
+    void shouldDoubtARiseOfSlowRequestsOnceItLasts() {
+        RequestJudge judge = afterQuickRequests();
+
+        serve(12, 7, 3);
+        assertThat(judge.coverage()).isEqualTo(RequestCoverage.SLOW);
+        serve(1, 7, 3);
+
+        assertThat(judge.fault()).isEmpty();
+        assertThat(judge.coverage()).isEqualTo(RequestCoverage.SLOWER);
+        assertThat(judge.coverage().isDoubt()).isTrue();
+        assertThat(judge.figures())
+                .isEqualTo("requests without an answer within 1s rose from 0 of 3000 requests (0.0%) to 36 of 120"
+                        + " requests (30.0%)");
+    }
+
+    @Test
+    void shouldAllowSlowRequestsToRiseByTheBoundForErrors() {
+        RequestJudge judge = afterQuickRequests();
+
+        serve(100, 96, 4);
+        assertThat(judge.coverage()).isEqualTo(RequestCoverage.COMPARED);
+        serve(30, 93, 7);
+
+        assertThat(judge.coverage()).isEqualTo(RequestCoverage.SLOWER);
+    }
+
+    @Test
+    void shouldNotDoubtARiseOfSlowRequestsThatChanceMayExplain() {
+        serve(10, 1, 0);
+        RequestJudge judge = traffic.judge(0.05);
+
+        serve(20, 9, 1);
+
+        assertThat(judge.coverage()).isEqualTo(RequestCoverage.SLOW);
+    }
+
+    @Test
+    void shouldNotTakeABurstAndAFewScatteredSlowRequestsForALastingRise() {
+        RequestJudge judge = afterQuickRequests();
+        traffic.begin(200, 0.1, ANSWERED);
+        traffic.pause(2);
+
+        for (int i = 0; i < 20; i++) {
+            serve(1, 9, 1);
+            serve(4, 10, 0);
+        }
+
+        assertThat(judge.coverage()).isEqualTo(RequestCoverage.SLOW);
+    }
+
+    @Test
+    void shouldEndTheDoubtWhenEnoughQuickRequestsFollow() {
+        RequestJudge judge = afterQuickRequests();
+        serve(20, 7, 3);
+        assertThat(judge.coverage()).isEqualTo(RequestCoverage.SLOWER);
+
+        serve(110, 10, 0);
+
+        assertThat(judge.coverage()).isEqualTo(RequestCoverage.COMPARED);
+    }
+
+    @Test
+    void shouldScaleTheBoundForSlowRequestsToTheShareThatGetsTheCandidates() {
+        traffic.run(300, () -> traffic.quick(100, ANSWERED));
+        RequestJudge judge = traffic.judge(0.05);
+        judge.expose(0.1);
+
+        serve(30, 98, 2);
+
+        assertThat(judge.coverage()).isEqualTo(RequestCoverage.SLOWER);
     }
 
     @Test
@@ -356,6 +417,13 @@ final class SlowRequestsTest {
     private RequestJudge afterQuickRequests() {
         traffic.run(300, this::quickRequests);
         return traffic.judge(0.05);
+    }
+
+    private void serve(int seconds, int quick, int slow) {
+        traffic.run(seconds, () -> {
+            traffic.quick(quick, ANSWERED);
+            traffic.begin(slow, 4, ANSWERED);
+        });
     }
 
     private void quickRequests() {
