@@ -7,7 +7,7 @@ import dev.confab.internal.rollout.RequestState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the requests that an application serves, so that a rollout stops if more of them fail, or most are slow, with its candidates.
+ * Counts the requests that an application serves, so that a rollout stops if more of them fail or are slow with its candidates.
  * Call {@link #begin} from a filter of the server. Quarkus, and Spring Boot with Actuator, count their HTTP requests by themselves; what is
  * reported here is added to those. Thread-safe, and never blocks.
  *
@@ -44,10 +44,23 @@ public final class Requests {
      *     and Google are not counted, since their successes would hide failures
      */
     public Request begin(@Nullable String userAgent) {
+        return begin(userAgent, null, null);
+    }
+
+    /**
+     * As {@link #begin(String)}, for a server that may serve GraphQL or gRPC. They report failures with status 200, so it vouches for nothing.
+     *
+     * @param path its path, or null. One that contains {@code /graphql} is of GraphQL
+     * @param contentType its header {@code Content-Type}, or null
+     */
+    public Request begin(@Nullable String userAgent, @Nullable String path, @Nullable String contentType) {
         if (log == null || RequestCheck.isProbe(userAgent)) {
             return UNCOUNTED;
         }
         CountedRequest counted = log.begin(() -> RequestState.WAITING);
+        if (RequestCheck.hidesFailures(path) || RequestCheck.hidesFailures(contentType)) {
+            counted.markAsHidingFailures();
+        }
         return status -> counted.end(RequestState.ofStatus(status));
     }
 }

@@ -40,7 +40,9 @@ final class RequestFilterExampleTest {
         @Override
         public void doFilter(HttpExchange exchange, Chain chain) throws IOException {
             String userAgent = exchange.getRequestHeaders().getFirst("User-Agent");
-            Requests.Request request = confab.requests().begin(userAgent);
+            String path = exchange.getRequestURI().getPath();
+            String contentType = exchange.getRequestHeaders().getFirst("Content-Type");
+            Requests.Request request = confab.requests().begin(userAgent, path, contentType);
             int status = 500; // if it throws
             try {
                 chain.doFilter(exchange);

@@ -110,11 +110,13 @@ class MonitoringAutoConfiguration {
     /** A stored value does not set the option: a writer must not turn off the check of its own rollouts. */
     private static RuntimeBeanRegistrar<?, ?> requestCounter(ConfigurableEnvironment environment, WebStack stack) {
         return new RuntimeBeanRegistrar<>("confabRequestCounter", RequestCounter.class, Confab.class, confab -> {
-            String option = Binder.get(new OwnEnvironment(environment))
-                    .bind(RequestCheck.OPTION, String.class)
-                    .orElse("");
+            Binder own = Binder.get(new OwnEnvironment(environment));
+            String option = own.bind(RequestCheck.OPTION, String.class).orElse("");
+            String graphQlPath = own.bind("spring.graphql.http.path", String.class)
+                    .orElseGet(
+                            () -> own.bind("spring.graphql.path", String.class).orElse("/graphql"));
             return new RequestCounter(
-                    RequestCheck.parse(option).map(check -> check.start(confab)).orElse(null), stack);
+                    RequestCheck.parse(option).map(check -> check.start(confab)).orElse(null), stack, graphQlPath);
         });
     }
 

@@ -6,6 +6,7 @@ import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.options.OptionTable;
 import dev.confab.internal.rollout.RequestLog;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -63,6 +64,12 @@ public record RequestCheck(double riseMax) {
         Instance instance = NodeAccess.CONFAB.get().instance(confab);
         instance.limitErrorRise(OptionalDouble.of(riseMax));
         return Objects.requireNonNull(instance.requestLog());
+    }
+
+    /** Whether that path or media type is one of GraphQL or gRPC, which report failures inside an answer with status 200. */
+    public static boolean hidesFailures(@Nullable String pathOrType) {
+        String text = pathOrType == null ? "" : pathOrType.toLowerCase(Locale.ROOT);
+        return text.contains("/graphql") || text.startsWith("application/grpc");
     }
 
     /** Whether the {@code User-Agent} is that of a probe, which may also call an endpoint of the application's own. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.confab.internal.node.Instance;
+import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +18,19 @@ final class RequestCheckTest {
         assertThat(RequestCheck.parse("")).contains(new RequestCheck(Instance.ERROR_RISE_DEFAULT));
         assertThat(RequestCheck.parse("0.5%")).contains(new RequestCheck(0.005));
         assertThat(RequestCheck.parse("0 %")).contains(new RequestCheck(0));
+    }
+
+    @Test
+    void shouldRecognizeGraphQlAndGrpcByPathOrMediaType() {
+        assertThat(List.of(
+                        "/graphql",
+                        "/api/GraphQL/",
+                        "application/json, application/graphql-response+json",
+                        "application/grpc",
+                        "application/grpc-web+proto"))
+                .allMatch(RequestCheck::hidesFailures);
+        assertThat(Arrays.asList("/orders", "/grpc", "application/json", "", null))
+                .noneMatch(RequestCheck::hidesFailures);
     }
 
     @ParameterizedTest

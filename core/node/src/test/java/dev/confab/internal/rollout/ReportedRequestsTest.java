@@ -81,6 +81,15 @@ final class ReportedRequestsTest {
     }
 
     @Test
+    void shouldRecognizeGraphQlAndGrpc() {
+        confab.requests().begin(null, "/graphql", "application/json");
+        confab.requests().begin(null, "/shop.Orders/Get", "application/grpc");
+        confab.requests().begin(null, "/orders", null);
+
+        assertThat(log().open()).filteredOn(CountedRequest::hidesFailures).hasSize(2);
+    }
+
+    @Test
     void shouldLeaveOutHealthProbes() {
         confab.requests().begin("kube-probe/1.34").end(200);
 

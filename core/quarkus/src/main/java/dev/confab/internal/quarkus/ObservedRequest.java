@@ -1,5 +1,6 @@
 package dev.confab.internal.quarkus;
 
+import dev.confab.internal.framework.RequestCheck;
 import dev.confab.internal.rollout.CountedRequest;
 import dev.confab.internal.rollout.RequestLog;
 import dev.confab.internal.rollout.RequestState;
@@ -47,6 +48,8 @@ final class ObservedRequest {
         ObservedRequest observed = new ObservedRequest(request, log);
         request.put(KEY, observed);
         observed.observeResponse();
+        observed.markIfHidingFailures(request.request().path());
+        observed.markIfHidingFailures(request.request().getHeader(HttpHeaders.CONTENT_TYPE));
         if ("websocket".equalsIgnoreCase(request.request().getHeader(HttpHeaders.UPGRADE))) {
             observed.startChecks();
         }
@@ -67,6 +70,12 @@ final class ObservedRequest {
     void onException() {
         if (state == RequestState.STREAMING && !request.response().closed()) {
             end(RequestState.FAILED);
+        }
+    }
+
+    private void markIfHidingFailures(@Nullable String pathOrType) {
+        if (RequestCheck.hidesFailures(pathOrType)) {
+            counted.markAsHidingFailures();
         }
     }
 
@@ -98,6 +107,7 @@ final class ObservedRequest {
             return;
         }
         HttpServerResponse response = request.response();
+        markIfHidingFailures(response.headers().get(HttpHeaders.CONTENT_TYPE));
         if (response.closed()) {
             end(RequestState.ABANDONED);
         } else if (response.ended()) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.Confab;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.internal.framework.RequestCheck;
+import dev.confab.internal.rollout.CountedRequest;
 import dev.confab.internal.rollout.RequestLog;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
@@ -50,6 +51,7 @@ final class RequestCheckIT {
     private final List<Integer> ports = FreePorts.ports(2);
     private final Set<Observation.Context> running = ConcurrentHashMap.newKeySet();
     private ConfigurableApplicationContext context;
+    private volatile CountedRequest last;
 
     @EnableAutoConfiguration
     @RestController
@@ -109,7 +111,7 @@ final class RequestCheckIT {
     @ParameterizedTest
     @ValueSource(strings = {"servlet", "reactive"})
     void shouldCountEachRequestOfTheApplicationOnce(String stack) throws Exception {
-        start(stack, "--management.endpoints.web.base-path=/");
+        start(stack, "--management.endpoints.web.base-path=/", "--spring.graphql.http.path=/status/201");
 
         assertThat(countOf("/status/200", 200)).isEqualTo(ANSWERED);
         assertThat(countOf("/missing", 404)).isEqualTo(ANSWERED);
@@ -122,6 +124,17 @@ final class RequestCheckIT {
         assertThat(countOf("/health", 200)).isEqualTo(NOT_COUNTED);
         assertThat(countOf("/livez", 200)).isEqualTo(NOT_COUNTED);
         assertThat(countOf(ports.get(0), "/status/503", "kube-probe/1.34", 503)).isEqualTo(NOT_COUNTED);
+
+        assertThat(hidesFailures("/status/200", "Accept: application/json", 200))
+                .isFalse();
+        assertThat(hidesFailures("/status/201", "Accept: application/json", 201))
+                .isTrue();
+        assertThat(hidesFailures("/api/graphql/", "Accept: application/json", 404))
+                .isTrue();
+        assertThat(hidesFailures("/status/200", "Accept: application/graphql-response+json, */*", 200))
+                .isTrue();
+        assertThat(hidesFailures("/status/200", "Content-Type: application/grpc", 200))
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -198,6 +211,11 @@ final class RequestCheckIT {
         context = application.run(Stream.concat(usual, Stream.of(arguments)).toArray(String[]::new));
     }
 
+    private boolean hidesFailures(String path, String header, int status) throws Exception {
+        assertThat(countOf(ports.get(0), path, "curl\r\n" + header, status)).isEqualTo(ANSWERED);
+        return (Boolean) call(last, "hidesFailures");
+    }
+
     private List<Long> countOf(String path, int status) throws Exception {
         return countOf(ports.get(0), path, "curl", status);
     }
@@ -263,6 +281,7 @@ final class RequestCheckIT {
 
         @Override
         public void onStop(Observation.Context observation) {
+            last = observation.get(CountedRequest.class);
             running.remove(observation);
         }
     }

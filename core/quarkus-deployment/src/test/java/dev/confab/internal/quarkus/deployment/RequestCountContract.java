@@ -191,6 +191,19 @@ abstract class RequestCountContract {
         awaitCount(new Count(1, 1, 0, 0, 0));
     }
 
+    @Test
+    void shouldRecognizeGraphQlAndGrpc() {
+        get(control, "/rest/status/200", 200);
+        get(control, "/graphql", 200);
+        get(control, "/query", 200);
+        join(control.request(HttpMethod.GET, "/route/status/200")
+                .compose(request ->
+                        request.putHeader("Content-Type", "application/grpc").send()));
+
+        awaitCount(new Count(4, 0, 0, 0, 0));
+        assertThat(counts()[6] - before[6]).as("requests that hide failures").isEqualTo(3);
+    }
+
     private HttpClient client(HttpVersion version) {
         return vertx.createHttpClient(new HttpClientOptions()
                 .setDefaultHost("127.0.0.1")

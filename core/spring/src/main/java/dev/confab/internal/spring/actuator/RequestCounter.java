@@ -30,9 +30,11 @@ public final class RequestCounter implements ObservationHandler<Observation.Cont
 
     private final @Nullable RequestLog log;
     private final WebStack stack;
+    private final String graphQlPath;
 
     /** @param log null if the check is turned off */
-    public RequestCounter(@Nullable RequestLog log, WebStack stack) {
+    public RequestCounter(@Nullable RequestLog log, WebStack stack, String graphQlPath) {
+        this.graphQlPath = graphQlPath;
         this.log = log;
         this.stack = stack;
     }
@@ -49,8 +51,17 @@ public final class RequestCounter implements ObservationHandler<Observation.Cont
 
     @Override
     public void onStart(Observation.Context context) {
-        if (log != null && !RequestCheck.isProbe(userAgent((ReceiverContext<?>) context))) {
-            context.put(CountedRequest.class, log.begin(() -> progress(context)));
+        ReceiverContext<?> received = (ReceiverContext<?>) context;
+        if (log != null && !RequestCheck.isProbe(header(received, "User-Agent"))) {
+            CountedRequest request = log.begin(() -> progress(context));
+            context.put(CountedRequest.class, request);
+            String path = stack.path(context);
+            if (path.endsWith(graphQlPath)
+                    || RequestCheck.hidesFailures(path)
+                    || RequestCheck.hidesFailures(header(received, "Content-Type"))
+                    || RequestCheck.hidesFailures(header(received, "Accept"))) {
+                request.markAsHidingFailures();
+            }
         }
     }
 
@@ -95,9 +106,9 @@ public final class RequestCounter implements ObservationHandler<Observation.Cont
         return stack.isCommitted(context) ? RequestState.ANSWERED : RequestState.ABANDONED;
     }
 
-    private static <C> @Nullable String userAgent(ReceiverContext<C> context) {
+    private static <C> @Nullable String header(ReceiverContext<C> context, String name) {
         C request = context.getCarrier();
-        return request == null ? null : context.getGetter().get(request, "User-Agent");
+        return request == null ? null : context.getGetter().get(request, name);
     }
 
     /** Decided by the handler, since the base path, the port and the paths of health groups can be configured. */

@@ -20,10 +20,12 @@ public abstract class WebStack {
     private static final String SERVLET_CONTEXT =
             "org.springframework.http.server.observation.ServerRequestObservationContext";
     private static final String SERVLET_REQUEST = "jakarta.servlet.ServletRequest";
+    private static final String SERVLET_HTTP_REQUEST = "jakarta.servlet.http.HttpServletRequest";
     private static final String SERVLET_RESPONSE = "jakarta.servlet.http.HttpServletResponse";
     private static final String SERVLET_OUTPUT = "jakarta.servlet.ServletResponse";
     private static final String REACTIVE_CONTEXT =
             "org.springframework.http.server.reactive.observation.ServerRequestObservationContext";
+    private static final String REACTIVE_REQUEST = "org.springframework.http.server.reactive.ServerHttpRequest";
     private static final String REACTIVE_RESPONSE = "org.springframework.http.server.reactive.ServerHttpResponse";
     private static final String REACTIVE_OUTPUT = "org.springframework.http.ReactiveHttpOutputMessage";
     private static final String STATUS = "org.springframework.http.HttpStatusCode";
@@ -36,8 +38,10 @@ public abstract class WebStack {
     private final Class<?> contextType;
     private final Method beanType;
     private final Method isCommitted;
+    private final Method path;
 
-    private WebStack(String contextType, String responseType, @Nullable ClassLoader loader) {
+    private WebStack(String contextType, String responseType, Method path, @Nullable ClassLoader loader) {
+        this.path = path;
         this.loader = loader;
         this.contextType = ClassUtils.resolveClassName(contextType, loader);
         this.beanType = method(HANDLER, "getBeanType");
@@ -56,10 +60,12 @@ public abstract class WebStack {
     public static List<String> calledTypes(@Nullable ClassLoader loader) {
         List<String> types = new ArrayList<>();
         if (ClassUtils.isPresent(MVC, loader)) {
-            types.addAll(List.of(SERVLET_CONTEXT, SERVLET_REQUEST, SERVLET_RESPONSE, SERVLET_OUTPUT, HANDLER));
+            types.addAll(List.of(
+                    SERVLET_CONTEXT, SERVLET_REQUEST, SERVLET_HTTP_REQUEST, SERVLET_RESPONSE, SERVLET_OUTPUT, HANDLER));
         }
         if (ClassUtils.isPresent(WEBFLUX, loader)) {
-            types.addAll(List.of(REACTIVE_CONTEXT, REACTIVE_RESPONSE, REACTIVE_OUTPUT, STATUS, HANDLER));
+            types.addAll(
+                    List.of(REACTIVE_CONTEXT, REACTIVE_REQUEST, REACTIVE_RESPONSE, REACTIVE_OUTPUT, STATUS, HANDLER));
         }
         return types;
     }
@@ -75,6 +81,10 @@ public abstract class WebStack {
     }
 
     abstract @Nullable Object handler(Observation.Context context);
+
+    final String path(Observation.Context context) {
+        return String.valueOf(call(path, exchange(context).getCarrier()));
+    }
 
     abstract int status(Observation.Context context);
 
@@ -92,6 +102,10 @@ public abstract class WebStack {
     void onError(Observation.Context context) {}
 
     final Method method(String type, String name, Class<?>... parameters) {
+        return method(loader, type, name, parameters);
+    }
+
+    static Method method(@Nullable ClassLoader loader, String type, String name, Class<?>... parameters) {
         return ClassUtils.getMethod(ClassUtils.resolveClassName(type, loader), name, parameters);
     }
 
@@ -109,7 +123,7 @@ public abstract class WebStack {
         private final Method status = method(SERVLET_RESPONSE, "getStatus");
 
         Servlet(@Nullable ClassLoader loader) {
-            super(SERVLET_CONTEXT, SERVLET_OUTPUT, loader);
+            super(SERVLET_CONTEXT, SERVLET_OUTPUT, method(loader, SERVLET_HTTP_REQUEST, "getRequestURI"), loader);
         }
 
         @Override
@@ -146,7 +160,7 @@ public abstract class WebStack {
         private final Method code = method(STATUS, "value");
 
         Reactive(@Nullable ClassLoader loader) {
-            super(REACTIVE_CONTEXT, REACTIVE_OUTPUT, loader);
+            super(REACTIVE_CONTEXT, REACTIVE_OUTPUT, method(loader, REACTIVE_REQUEST, "getPath"), loader);
         }
 
         @Override

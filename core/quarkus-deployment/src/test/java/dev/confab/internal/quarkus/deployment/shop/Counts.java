@@ -35,7 +35,8 @@ public class Counts {
     }
 
     private List<Object> read(RequestLog log) {
-        Object total = call(call(tally, "read", List.of(), limits, 0L), "count");
+        Object reading = call(tally, "read", List.of(), limits, 0L);
+        Object total = call(reading, "count");
         Object durations = call(call(call(log, "history"), "since", beganNanos), "durations");
         return List.of(
                 call(total, "requests"),
@@ -43,7 +44,8 @@ public class Counts {
                 call(total, "slow"),
                 call(total, "refused"),
                 ((Collection<?>) call(log, "open")).size(),
-                call(durations, "countAbove", 0L));
+                call(durations, "countAbove", 0L),
+                call(reading, "hidingFailures"));
     }
 
     private static Object create(String name, Object... arguments) {

@@ -28,6 +28,11 @@ public class Routes {
             request.end();
         });
         router.get("/moved").handler(request -> request.reroute("/rest/status/502"));
+        router.get("/graphql").handler(request -> request.end("{}"));
+        router.get("/query")
+                .handler(request -> request.response()
+                        .putHeader("Content-Type", "application/graphql-response+json")
+                        .end("{}"));
         router.get("/socket").handler(request -> request.request().toWebSocket());
 
         router.get("/route/status/:code")
