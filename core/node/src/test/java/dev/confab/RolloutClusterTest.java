@@ -238,8 +238,8 @@ final class RolloutClusterTest {
                     .untilAsserted(() -> assertThat(rollout.preview().plan())
                             .containsExactly(
                                     "to nodes: 4 now, of which 2 can have it before the promotion",
-                                    "step 1: 1 node, with 1 of the 3 that read the keys, observed for 5m",
-                                    "step 2: 2 nodes, with 1 of the 3 that read the keys, observed for 5m",
+                                    "step 1: 1 of 3 nodes, observed for 5m",
+                                    "step 2: 2 of 4 nodes, observed for 5m",
                                     "no check on node-0, node-1, node-2, so failing requests would go unnoticed there",
                                     "warning: no node is known to read app unread",
                                     "then it is promoted for everybody"));

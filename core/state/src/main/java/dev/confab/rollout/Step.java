@@ -8,7 +8,10 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How much of its {@link Audience} has the values of a rollout at one step, those of earlier steps included. Immutable. */
+/**
+ * How much of its {@link Audience} has the values of a rollout at one step, those of earlier steps included. Only the nodes that the
+ * change can reach count. A number or a share below 100 percent never takes all of an application's several instances. Immutable.
+ */
 public final class Step {
 
     private static final int MILLION = 1_000_000;

@@ -84,7 +84,7 @@ final class ClientRolloutTest {
                 .paused();
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(rollout.preview().toString())
-                        .contains("region=us, with earlier steps 2 nodes", "only at the promotion: 1 now"));
+                        .contains("region=us, with earlier steps 2 of 2 nodes", "only at the promotion: 1 now"));
 
         RolloutControl control = start(rollout);
         first.awaitSize(2);

@@ -6,6 +6,7 @@ import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.rollout.Step;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +97,7 @@ final class Fleet {
         run.hasNewName = last == null;
         if (last != null && last.isPermitted) {
             run.everRead.or(last.everRead);
+            run.reach = last.reach;
             run.crashes = last.crashes;
             run.certificate = last.certificate; // the candidates may end this run before it is asked
             run.keyPrefixes = last.keyPrefixes;
@@ -210,6 +212,7 @@ final class Fleet {
                 .isEmpty()) { // else it has applied the candidates, and its probation goes on
             run.wellSinceNanos = nowNanos - Math.max(0, finding.wellNanos());
         }
+        run.reach = Collections.max(List.of(run.reach, report.reach(rollout.id())));
         run.everRead.or(reads);
         run.reads = isYoung(run) ? run.everRead : reads;
         run.isUnaffected = rollout.isForRequests() && finding.keys().reached().isEmpty() && finding.servedStep() == 0;
@@ -253,6 +256,15 @@ final class Fleet {
         return run != null && !run.hasEnded && run.isIncluded;
     }
 
+    /** Whether a node of that name runs, and may not have said yet what it reads. */
+    boolean awaitsReachOf(PeerId node) {
+        NodeRun run = runs.get(node);
+        return run != null
+                && !run.hasEnded
+                && run.isPermitted
+                && (run.reach == NodeRun.Reach.UNKNOWN || (isYoung(run) && run.reach != NodeRun.Reach.READER));
+    }
+
     /** The holders that have left, and whose place is kept because they may return. */
     List<NodeRun> restarting() {
         return runs.values().stream()
@@ -261,7 +273,10 @@ final class Fleet {
                 .toList();
     }
 
-    /** After a failed start only another start can show whether the candidates are to blame, so no running node takes its place early. */
+    /**
+     * After a failed start only another start can show whether the candidates are to blame, so no running node takes its place early.
+     * Nor does the last instance of its application.
+     */
     private boolean mayReturn(NodeRun left) {
         boolean isSuspect = departures.suspects().contains(left);
         boolean needsAStart = isSuspect && left.mayHaveStartedWithCandidates();
@@ -269,8 +284,10 @@ final class Fleet {
         boolean isReplaced = newcomer != null
                 && !newcomer.hasEnded
                 && left.endedNanos - newcomer.seenNanos <= (needsAStart ? 0 : RESTART_NANOS);
-        return !isReplaced
-                && nowNanos - left.endedNanos < (isSuspect && !needsAStart ? SUSPECT_RESTART_NANOS : RESTART_NANOS);
+        boolean isUrgent = isSuspect
+                && !needsAStart
+                && living().filter(left::isOfSameApplicationAs).count() > 1;
+        return !isReplaced && nowNanos - left.endedNanos < (isUrgent ? SUSPECT_RESTART_NANOS : RESTART_NANOS);
     }
 
     /** Whether some of those holders have the step's label, and read all that nodes with it read. True if the step names no label. */

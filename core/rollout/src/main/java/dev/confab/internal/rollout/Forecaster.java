@@ -34,6 +34,7 @@ final class Forecaster {
     private final RolloutAccess access;
     private final ClientReaders clients;
     private final List<List<Participant>> participants;
+    private final Set<PeerId> clientsAbove;
     private final RolloutRecord rollout;
     private final List<String> steps = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
@@ -47,6 +48,12 @@ final class Forecaster {
                         .toList())
                 .filter(runs -> !runs.isEmpty())
                 .toList();
+        this.clientsAbove = participants.stream()
+                .map(runs -> runs.get(0))
+                .filter(one ->
+                        !keys.byNamespace().containsKey(one.client().layers().get(0)))
+                .map(Participant::alias)
+                .collect(Collectors.toSet());
         this.plan = start.plan();
         this.isPaused = start.isPaused();
         this.keys = keys;
@@ -173,8 +180,7 @@ final class Forecaster {
         }
         readers.warning().ifPresent(warnings::add);
         long readerCount = fleet.living().filter(run -> !run.reads.isEmpty()).count();
-        Optional<String> stallAtStep =
-                runSteps(new StepPlanner(rollout, fleet, readers, reports, voters), audience, readerCount);
+        Optional<String> stallAtStep = runSteps(new StepPlanner(rollout, fleet, readers, reports, voters));
         addGaps(
                 reports,
                 fleet.living()
@@ -206,9 +212,9 @@ final class Forecaster {
     }
 
     /** Returns where it would stall. */
-    private Optional<String> runSteps(StepPlanner planner, long audience, long readers) {
+    private Optional<String> runSteps(StepPlanner planner) {
         for (Step step : plan.steps()) {
-            planner.fill(step);
+            StepCount count = planner.fill(step);
             String where = "at step " + steps.size();
             if (!StepPlanner.isStorable(planner.admission(step))) {
                 return Optional.of(stall(where, StepPlanner.TOO_MANY_NAMES));
@@ -217,27 +223,40 @@ final class Forecaster {
                 return Optional.of(stall(where, Wording.nobodyFor(step)));
             }
             addStep((step.label().isPresent() ? step + ", with earlier steps " : "")
-                    + Wording.nodes(planner.holders())
-                    + remark(planner, step, audience, readers));
+                    + describe(count, planner.chosen()));
             BitSet untried = planner.untried();
             if (!untried.isEmpty()) {
                 return Optional.of(stall(
                         where,
                         "the nodes that read " + keys.describe(untried) + " cannot try it: they are outside the "
-                                + (step.label().isPresent() ? "step" : "audience") + ", or needed as voters"));
+                                + (step.label().isPresent() ? "step" : "audience")
+                                + ", needed as voters, or the last of their application on the stable values"));
             }
         }
         return Optional.empty();
     }
 
-    /** Readers come first, so a small share of a mixed audience can be most of them. */
-    private static String remark(StepPlanner planner, Step step, long audience, long readers) {
-        if (planner.holders() > step.countOf(audience)) {
-            return ", so that each key has a reader";
+    /** For instance {@code 1 of 4 instances of orders}. */
+    private String describe(StepCount count, Set<NodeRun> holders) {
+        long others = holders.size() - count.among(holders);
+        return NameList.of(count.byApplication().stream()
+                        .map(runs -> runs.stream().filter(holders::contains).count() + " of " + describe(runs))
+                        .toList())
+                + (others == 0 ? "" : ", and " + Wording.nodes(others) + " not known to read the keys")
+                + (count.among(holders) > count.wanted() ? ", so that each key has a reader" : "");
+    }
+
+    /** Whoever may read a shared layer may not know the clients above it. */
+    private String describe(List<NodeRun> instances) {
+        String application = instances.get(0).application;
+        if (application.isEmpty()) {
+            return Wording.nodes(instances.size());
         }
-        return readers == 0 || readers == audience
-                ? ""
-                : ", with " + planner.readers() + " of the " + readers + " that read the keys";
+        boolean isKnown = plan.audience().labels().containsValue(application)
+                || !instances.stream().map(NodeRun::id).allMatch(clientsAbove::contains);
+        return instances.size()
+                + (instances.size() == 1 ? " instance of " : " instances of ")
+                + (isKnown ? application : "another application");
     }
 
     /** Helps to find a mistyped label. Those of clients, and namespaces, are not for every reader. */

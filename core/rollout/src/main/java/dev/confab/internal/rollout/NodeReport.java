@@ -8,6 +8,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a node says about the open rollouts when it is asked. Immutable.
@@ -17,6 +18,7 @@ import java.util.Map;
  * @param hasCheck whether its application has registered a check
  * @param keyPrefixes the prefixes for which it has a private key
  * @param quotedByRollout the namespaces of the applications whose values the texts of a finding may quote; absent if they are unknown
+ * @param outsideLayers the rollouts that change none of its layers
  */
 record NodeReport(
         long start,
@@ -25,7 +27,8 @@ record NodeReport(
         boolean hasCheck,
         List<String> keyPrefixes,
         Map<String, Finding> byRollout,
-        Map<String, List<String>> quotedByRollout) {
+        Map<String, List<String>> quotedByRollout,
+        Set<String> outsideLayers) {
 
     static final String SUBJECT = "rollouts.report";
 
@@ -42,7 +45,7 @@ record NodeReport(
             boolean hasCheck,
             List<String> keyPrefixes,
             Map<String, Finding> byRollout) {
-        this(start, canVote, role, hasCheck, keyPrefixes, byRollout, Map.of());
+        this(start, canVote, role, hasCheck, keyPrefixes, byRollout, Map.of(), Set.of());
     }
 
     enum Role {
@@ -107,6 +110,18 @@ record NodeReport(
         return byRollout.getOrDefault(rollout, Finding.without(KeyUse.NONE));
     }
 
+    NodeRun.Reach reach(String rollout) {
+        KeyUse keys = about(rollout).keys;
+        if (!byRollout.containsKey(rollout)) {
+            return NodeRun.Reach.UNKNOWN;
+        } else if (!keys.read().isEmpty()) {
+            return NodeRun.Reach.READER;
+        }
+        return keys.reached().isEmpty() && outsideLayers.contains(rollout)
+                ? NodeRun.Reach.POSSIBLE
+                : NodeRun.Reach.LAYER;
+    }
+
     /** Why no check vouches for this node in that rollout; empty if one does. */
     String gap(String rollout) {
         return about(rollout).gap(hasCheck);
@@ -137,7 +152,7 @@ record NodeReport(
         byRollout.forEach((id, finding) -> writer.writeByte(finding.coverage.olderCode())
                 .writeBytes(finding.keys.surelyNeedingRestart().toByteArray()));
         byRollout.forEach((id, finding) -> writer.writeByte(finding.coverage.code()));
-        return writer.toBytes();
+        return writer.writeList(outsideLayers, WireWriter::writeString).toBytes();
     }
 
     static NodeReport decode(byte[] bytes) {
@@ -161,7 +176,10 @@ record NodeReport(
             if (reader.remaining() > 0) {
                 findings.replaceAll((id, earlier) -> earlier.with(RequestCoverage.of(reader.readByte())));
             }
-            return new NodeReport(start, canVote, role, hasCheck, keyPrefixes, findings, quoted);
+            Set<String> outsideLayers = reader.remaining() == 0
+                    ? Set.of()
+                    : Set.copyOf(reader.readList(Rollouts.OPEN_MAX + 1, () -> reader.readString(bytes.length)));
+            return new NodeReport(start, canVote, role, hasCheck, keyPrefixes, findings, quoted, outsideLayers);
         });
     }
 

@@ -28,10 +28,12 @@ import dev.confab.rollout.RolloutStatus;
 import dev.confab.watch.Subscription;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -241,11 +243,16 @@ public final class NodeRollouts implements Steppable {
 
     private NodeReport report(@Nullable RolloutKeys previewed) {
         Map<String, NodeReport.Finding> findings = trials.findings(reads);
+        Map<String, Collection<String>> namespaces = new HashMap<>();
+        Rollouts.open(reads.stableState()).forEach(rollout -> namespaces.put(rollout.id(), rollout.namespaces()));
         if (previewed != null) {
+            namespaces.put(NodeReport.PREVIEW, previewed.byNamespace().keySet());
             findings.put(
                     NodeReport.PREVIEW,
                     NodeReport.Finding.preview(KeyUse.of(reads, previewed), checks.expectedCoverage()));
         }
+        Set<String> layers = reads.views().namespaces();
+        namespaces.values().removeIf(changed -> changed.stream().anyMatch(layers::contains));
         return new NodeReport(
                 start,
                 context.canVote(),
@@ -253,7 +260,8 @@ public final class NodeRollouts implements Steppable {
                 !checks.isEmpty(),
                 reads.keyring().prefixes(),
                 findings,
-                quotedBy(findings));
+                quotedBy(findings),
+                namespaces.keySet());
     }
 
     private Map<String, List<String>> quotedBy(Map<String, NodeReport.Finding> findings) {

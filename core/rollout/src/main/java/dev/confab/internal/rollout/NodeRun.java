@@ -22,6 +22,16 @@ final class NodeRun {
         WHILE_RUNNING
     }
 
+    /** How surely the change reaches a node, least first. */
+    enum Reach {
+        /** It has not reported on the rollout. */
+        UNKNOWN,
+        /** Only with a plain {@code get} of a namespace, which cannot be seen. */
+        POSSIBLE,
+        LAYER,
+        READER
+    }
+
     final String application;
     final long seenNanos;
 
@@ -33,6 +43,9 @@ final class NodeRun {
 
     /** The keys for which it counts as a reader now. */
     BitSet reads = everRead;
+
+    /** The highest that it, or an earlier run of its name, has reported. */
+    Reach reach = Reach.UNKNOWN;
 
     Member member;
 

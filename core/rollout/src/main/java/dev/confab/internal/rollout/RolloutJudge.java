@@ -92,24 +92,24 @@ final class RolloutJudge {
 
     /** Whether there are too few or too many, or a key has none of its readers among them. */
     private boolean hasWrongHolders() {
-        if (step().label().isPresent()) {
+        StepCount count = new StepCount(rollout.plan(), step(), fleet, run -> true);
+        if (!count.withoutSpare(Set.copyOf(fleet.holders())).isEmpty()) {
+            return true;
+        } else if (step().label().isPresent()) {
             return fleet.living()
-                    .anyMatch(run -> !run.isIncluded
-                            && !run.isUnaffected
-                            && rollout.plan().reaches(step(), run.labels()));
+                    .anyMatch(run -> !run.isIncluded && rollout.plan().reaches(step(), run.labels()));
         }
-        List<NodeRun> restarting = fleet.restarting();
-        List<NodeRun> places =
-                Stream.concat(fleet.holders().stream(), restarting.stream()).toList();
-        long audience = fleet.living().filter(run -> !run.isUnaffected).count() + restarting.size();
-        return places.size() < step().countOf(audience)
-                || StepPlanner.surplus(rollout, places.size(), audience) > 0
+        List<NodeRun> places = Stream.concat(fleet.holders().stream(), fleet.restarting().stream())
+                .toList();
+        return count.among(places) < count.wanted()
+                || count.surplus(places) > 0
                 || !readers.untriedBy(places.stream().map(run -> run.reads)).isEmpty();
     }
 
     /** Whether the next round has to ask that node. All are asked only to choose nodes, at the end of a step, and if a voter is gone. */
     boolean needsReportOf(Member node, VoterRisk voters) {
         return fleet.includes(node.id())
+                || fleet.awaitsReachOf(node.id())
                 || isUnidentified(node)
                 || (asksAll(voters) && !node.state().isGone());
     }

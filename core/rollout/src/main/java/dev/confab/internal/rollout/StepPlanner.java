@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the holders of a step, from one round of reports. Holders keep the candidates unless there are far too many. Then come a reader of each key,
- * even if the step is full; a reader of each application; and other nodes, voters last. Not thread-safe.
+ * even if the step is full; an instance of each application; and other nodes that {@linkplain StepCount count}, voters last. Not thread-safe.
  */
 final class StepPlanner {
 
@@ -31,7 +32,7 @@ final class StepPlanner {
     private final Fleet fleet;
     private final Reports reports;
     private final VoterRisk voters;
-    private final List<NodeRun> chosen = new ArrayList<>();
+    private final Set<NodeRun> chosen = new LinkedHashSet<>();
     private final List<NodeRun> others = new ArrayList<>();
     private final Set<PeerId> added = new HashSet<>();
     private final Set<PeerId> dropped = new HashSet<>();
@@ -69,49 +70,69 @@ final class StepPlanner {
                 .thenComparing(run -> run.reads.isEmpty())
                 .thenComparingInt(run -> rollout.plan().firstStepFor(run.labels()))
                 .thenComparingInt(run -> -run.reads.cardinality())
+                .thenComparing(run -> run.reach, Comparator.reverseOrder())
                 .thenComparing(
                         run -> reports.keyUse(run.id(), rollout.id()).reached().isEmpty())
                 .thenComparing(run -> !run.isNewcomer)
                 .thenComparingLong(this::position);
     }
 
-    /** Brings the number of holders to that of the step. Only nodes that answered count. */
-    void fill(Step step) {
+    /** Brings the number of holders to that of the step, and returns what that is a share of. Only nodes that answered count. */
+    StepCount fill(Step step) {
+        StepCount count = new StepCount(rollout.plan(), step, fleet, run -> reports.hasAnswered(run.id()));
         if (step.label().isPresent()) {
-            add(run -> rollout.plan().reaches(step, run.labels()), Long.MAX_VALUE);
-            return;
+            add(count, run -> rollout.plan().reaches(step, run.labels()), Long.MAX_VALUE);
+        } else {
+            fillShare(count);
         }
-        long audience = chosen.size()
-                + others.stream().filter(run -> reports.hasAnswered(run.id())).count();
-        long wanted = step.countOf(audience);
-        for (NodeRun suspect : fleet.departures().suspects()) {
-            if (!suspect.mayHaveStartedWithCandidates() && chosen.stream().noneMatch(suspect::isOfSameApplicationAs)) {
-                add(suspect::isOfSameApplicationAs, chosen.size() + 1L);
-            }
-        }
-        add(run -> run.reads.intersects(untried), areReadsKnown ? Long.MAX_VALUE : wanted);
-        drop(run -> run.reads.isEmpty(), Math.min(added.size(), chosen.size() - wanted));
-        long proven = chosen.stream().filter(this::isProven).count();
-        drop(this::isProven, Math.min(surplus(rollout, chosen.size(), audience), proven - wanted));
-
-        Set<String> applications = chosen.stream()
-                .filter(run -> !run.reads.isEmpty())
-                .map(run -> run.application)
-                .collect(Collectors.toCollection(HashSet::new));
-        add(run -> !run.reads.isEmpty() && applications.add(run.application), wanted);
-        add(run -> true, wanted);
+        // A node that is silent for one round still has the stable values.
+        new StepCount(rollout.plan(), step, fleet, run -> true)
+                .withoutSpare(chosen)
+                .forEach(this::spareOneOf);
+        return count;
     }
 
-    /**
-     * How many of so many holders should give the candidates up. Newcomers and scaling down change a share by chance, and a node should
-     * not lose a value for a small difference.
-     */
-    static long surplus(RolloutRecord rollout, long holders, long audience) {
-        long wanted = rollout.plan().steps().stream()
-                .limit(Math.max(1, rollout.progress().latestStep()))
-                .mapToLong(step -> step.countOf(audience))
-                .reduce(0, Math::max);
-        return holders > wanted + Math.max(1, wanted / 2) || holders == audience ? holders - wanted : 0;
+    private void fillShare(StepCount count) {
+        long wanted = count.wanted();
+        for (NodeRun suspect : fleet.departures().suspects()) {
+            if (!suspect.mayHaveStartedWithCandidates()) {
+                add(
+                        count,
+                        run -> run.isOfSameApplicationAs(suspect)
+                                && chosen.stream().noneMatch(suspect::isOfSameApplicationAs),
+                        Long.MAX_VALUE);
+            }
+        }
+        add(count, run -> run.reads.intersects(untried), areReadsKnown ? Long.MAX_VALUE : wanted);
+        Predicate<NodeRun> isProven = run -> count.counts(run) && isProven(run);
+        drop(
+                isProven,
+                Math.min(count.surplus(chosen), chosen.stream().filter(isProven).count() - wanted));
+
+        Set<String> applications = chosen.stream()
+                .filter(count::counts)
+                .map(run -> run.application)
+                .collect(Collectors.toCollection(HashSet::new));
+        add(
+                count,
+                run -> count.counts(run)
+                        && (!run.reads.isEmpty() || !isVoter(run))
+                        && applications.add(run.application),
+                wanted);
+        add(count, count::counts, wanted);
+        drop(run -> !count.counts(run) && run.reads.isEmpty(), Math.min(added.size(), chosen.size() - wanted));
+        add(count, run -> chosen.isEmpty(), Long.MAX_VALUE); // no reader can take it, and the step will name them
+    }
+
+    /** After newcomers or scaling down. Nodes without a label that read different keys are different applications. */
+    private void spareOneOf(List<NodeRun> instances) {
+        instances.stream()
+                .filter(run -> !run.application.isEmpty() || hasStandIn(run))
+                .min(Comparator.comparing((NodeRun run) -> !hasStandIn(run))
+                        .thenComparing(run -> !isProven(run))
+                        .thenComparing(NodeRun::mayHaveStartedWithCandidates)
+                        .thenComparingLong(run -> -run.takenNanos))
+                .ifPresent(this::drop);
     }
 
     /** A holder on probation is not dropped: its trial may be about to fail. */
@@ -128,10 +149,16 @@ final class StepPlanner {
                 .toList();
         long remaining = chosen.size() - count;
         for (NodeRun run : holders) {
-            if (chosen.size() > remaining && hasStandIn(run) && chosen.remove(run)) {
-                others.add(run);
-                dropped.add(run.id());
+            if (chosen.size() > remaining && hasStandIn(run)) {
+                drop(run);
             }
+        }
+    }
+
+    private void drop(NodeRun holder) {
+        if (chosen.remove(holder)) {
+            others.add(holder);
+            var unused = added.remove(holder.id()) || dropped.add(holder.id());
         }
     }
 
@@ -146,22 +173,29 @@ final class StepPlanner {
                                 && holder.reads.stream().allMatch(other.reads::get));
     }
 
-    /** The predicate is tested last, so it may record the node as chosen. */
-    private void add(Predicate<NodeRun> isNeeded, long upTo) {
+    /** Adds nodes until so many holders count. */
+    private void add(StepCount count, Predicate<NodeRun> isNeeded, long upTo) {
+        long counting = count.among(chosen);
         for (NodeRun run : others) {
-            if (chosen.size() < upTo && isAvailable(run) && isNeeded.test(run)) {
+            if (counting < upTo && isAvailable(run) && isNeeded.test(run) && !mustStayStable(run, count)) {
                 chosen.add(run);
                 added.add(run.id());
                 untried.andNot(run.reads);
+                counting += count.counts(run) ? 1 : 0;
             }
         }
-        others.removeIf(run -> added.contains(run.id()));
+        others.removeIf(chosen::contains);
+    }
+
+    private boolean mustStayStable(NodeRun run, StepCount count) {
+        return count.isLastSpare(run, chosen) && !(run.application.isEmpty() && run.reads.intersects(untried));
     }
 
     /** No voter takes the place of a silent follower, which may only be slow. */
     private boolean isAvailable(NodeRun run) {
         return reports.hasAnswered(run.id())
                 && !run.isIncluded
+                && run.reach != NodeRun.Reach.UNKNOWN
                 && (!sparesOlderNodes || fleet.isYoung(run))
                 && !(isVoter(run) && isAnyFollowerSilent)
                 && voters.allows(run.id(), added, reports);
@@ -183,12 +217,11 @@ final class StepPlanner {
 
     /** See {@link Fleet#isLabelCovered}. */
     boolean hasHolderFor(Step step) {
-        return fleet.isLabelCovered(step, chosen);
+        return fleet.isLabelCovered(step, List.copyOf(chosen));
     }
 
-    /** How many of the holders count as readers. */
-    long readers() {
-        return chosen.stream().filter(run -> !run.reads.isEmpty()).count();
+    Set<NodeRun> chosen() {
+        return chosen;
     }
 
     /** The keys that have readers, none of which could be chosen. */
@@ -200,14 +233,18 @@ final class StepPlanner {
      * The threshold of a step in percent is that share, so nodes that start later get the candidates as often as the step says. That of a
      * step that counts nodes is 0. Nodes on the wrong side of it are named, and so are all voters: they never get candidates by chance.
      * Nodes without READ are named too, so that the admission does not count them as holders; but their names must not make a step too large.
+     * Nor must those of the nodes that do not count: then it names only the holders.
      */
     Admission admission(Step step) {
-        Admission strict = admission(step, Stream.concat(others.stream(), fleet.leftOut()));
-        return fleet.leftOut().findAny().isEmpty() || isStorable(strict) ? strict : admission(step, others.stream());
+        long threshold = step.isPercent() ? step.countOf(AudienceHash.POSITIONS) : 0;
+        return Stream.of(Stream.concat(others.stream(), fleet.leftOut()), others.stream())
+                .map(unchosen -> admission(threshold, unchosen))
+                .filter(StepPlanner::isStorable)
+                .findFirst()
+                .orElseGet(() -> admission(0, Stream.empty()));
     }
 
-    private Admission admission(Step step, Stream<NodeRun> unchosen) {
-        long threshold = step.isPercent() ? step.countOf(AudienceHash.POSITIONS) : 0;
+    private Admission admission(long threshold, Stream<NodeRun> unchosen) {
         Set<PeerId> holders = chosen.stream().map(NodeRun::id).collect(Collectors.toSet());
         Stream<PeerId> admitted =
                 chosen.stream().filter(run -> position(run) >= threshold).map(NodeRun::id);

@@ -50,9 +50,9 @@ final class ForecastTest {
         assertThat(new SimulatedRollout(3, 0, Audience.nodes(), STEPS).forecast())
                 .containsExactly(
                         "to nodes: 3 now, of which 1 can have it before the promotion",
-                        "step 1: 1 node, observed for 1m",
-                        "step 2: 1 node, observed for 1m",
-                        "step 3: 1 node, observed for 1m",
+                        "step 1: 1 of 3 nodes, observed for 1m",
+                        "step 2: 1 of 3 nodes, observed for 1m",
+                        "step 3: 1 of 3 nodes, observed for 1m",
                         "no check on voter-0, voter-1, voter-2, so failing requests would go unnoticed there",
                         "then it is promoted for everybody");
     }

@@ -43,7 +43,8 @@ final class LabelStepsTest {
     @Test
     void shouldGoRegionByRegionAndBeginInTheFirst() {
         SimulatedRollout fleet = start("1,region=us,region=eu");
-        assertThat(fleet.forecast()).anyMatch(line -> line.contains("step 3: region=eu, with earlier steps 6 nodes"));
+        assertThat(fleet.forecast())
+                .anyMatch(line -> line.contains("step 3: region=eu, with earlier steps 6 of 12 nodes"));
 
         fleet.run(5);
         assertThat(regions(fleet)).containsExactly("us");

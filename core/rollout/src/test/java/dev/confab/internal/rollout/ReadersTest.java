@@ -113,7 +113,7 @@ final class ReadersTest {
     @Test
     void shouldCallOnlyThoseWellThatWereSeenAndWaitForNoRequests() {
         fleet.coverages.put(pod("orders", 0, READS_BOTH), RequestCoverage.COMPARED);
-        PeerId idle = pod("orders", 1, READS_BOTH);
+        PeerId idle = pod("billing", 0, READS_BOTH);
         fleet.coverages.put(idle, RequestCoverage.TOO_FEW);
 
         fleet.run(130);
@@ -170,7 +170,7 @@ final class ReadersTest {
     void shouldNotPauseIfAHolderHasStartedWithTheCandidates() {
         pod("orders", 0, READS_BOTH);
         fleet.run(5);
-        pod("orders", 1, needingRestart(0b11, 0b11));
+        pod("billing", 0, needingRestart(0b11, 0b11));
 
         fleet.run(130);
 

@@ -66,6 +66,7 @@ final class RolloutAccessTest {
         fleet = create(isForRequests ? Audience.requests() : AUDIENCE, Step.percent(50));
         fleet.uses.put(join("orders-0", "orders"), SimulatedRollout.reads(0b01));
         join("billing-0", "billing");
+        fleet.uses.put(join("orders-1", "orders"), SimulatedRollout.reads(0b01));
         String why = "only nodes without READ read app b; " + ADVICE;
         assertThat(fleet.forecast()).contains("warning: " + why, "it would pause at step 1, and not be promoted");
         fleet.run(200);
@@ -100,7 +101,7 @@ final class RolloutAccessTest {
 
         assertThat(fleet.forecast())
                 .contains(
-                        "step 1: 2 nodes, with 1 of the 1 that read the keys, observed for 1m",
+                        "step 1: 2 of 2 instances of shop, observed for 1m",
                         "warning: once grants are enforced, nodes without READ are left out: billing-0; " + ADVICE);
         fleet.run(70);
 
@@ -115,7 +116,7 @@ final class RolloutAccessTest {
         assertThat(fleet.forecast())
                 .containsExactly(
                         "to nodes with application=shop: 1 now, of which 1 can have it before the promotion",
-                        "step 1: 1 node, observed for 1m",
+                        "step 1: 1 of 1 instance of shop, observed for 1m",
                         "no check on orders-0, so failing requests would go unnoticed there",
                         "then it is promoted for everybody");
         fleet.run(2);

@@ -46,7 +46,7 @@ final class RolloutWithoutKeyTest {
         assertThat(fleet.forecast())
                 .containsExactly(
                         "to " + Audience.nodes() + ": 1 now, of which 1 can have it before the promotion; " + leftOut,
-                        "step 1: 1 node, observed for 1m",
+                        "step 1: 1 of 1 node, observed for 1m",
                         "no check on orders-0, so failing requests would go unnoticed there",
                         "then it is promoted for everybody");
         fleet.run(2);

@@ -57,6 +57,8 @@ final class SimulatedRollout {
     final Set<PeerId> withDisk = new HashSet<>();
     final Set<PeerId> withCheck = new HashSet<>();
     final Set<PeerId> withKey = new HashSet<>();
+    final Set<PeerId> withoutLayer = new HashSet<>();
+    final Set<PeerId> lagging = new HashSet<>();
     final Set<PeerId> inOtherRollouts = new HashSet<>();
     final Map<PeerId, KeyUse> uses = new HashMap<>();
     final Map<PeerId, RequestCoverage> coverages = new HashMap<>();
@@ -343,7 +345,9 @@ final class SimulatedRollout {
                 NodeReport.Role.FOLLOWER,
                 withCheck.contains(node),
                 withKey.contains(node) ? List.of("app") : List.of(),
-                Map.of(id, findings.apply(node, well)));
+                lagging.contains(node) ? Map.of() : Map.of(id, findings.apply(node, well)),
+                Map.of(),
+                withoutLayer.contains(node) ? Set.of(id) : Set.of());
         return NodeReport.decode(report.encode());
     }
 }

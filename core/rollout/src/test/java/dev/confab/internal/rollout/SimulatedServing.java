@@ -50,6 +50,7 @@ final class SimulatedServing {
     boolean hasBalancer = true;
     boolean offersRollouts = true;
     String certificate = "orders";
+    List<String> layers = List.of("app");
 
     private final Map<Key, Held> reports = new LinkedHashMap<>();
     private long counter;
@@ -66,8 +67,8 @@ final class SimulatedServing {
     boolean report(String name, Member client, NodeReport report, long now) {
         NodeReport sent = offersRollouts ? report : new NodeReport(0, false, report.role(), false, List.of(), Map.of());
         Participation part = new Participation(offersRollouts, client.nodeMetadata(), ByteBuffer.wrap(sent.encode()));
-        ClientSummary summary = new ClientSummary(
-                "", List.of("app"), List.of(), List.of(), false, "", Optional.empty(), Optional.of(part), "");
+        ClientSummary summary =
+                new ClientSummary("", layers, List.of(), List.of(), false, "", Optional.empty(), Optional.of(part), "");
         Held held = new Held(summary, client.state() == MemberState.LEFT ? Long.MAX_VALUE : ++counter, now);
         OptionalInt reached = nodeOf(name);
         reached.ifPresent(node -> reports.put(new Key(node, name, report.start()), held));
