@@ -26,7 +26,8 @@ public final class Quotes {
     private void configure(JavalinConfig server) {
         values.setting("pool.size", Integer.class, 8).follow(pool::setCorePoolSize);
         server.jetty.port = values.setting("port", Integer.class, 8080).get();
-        server.routes.before(http -> http.attribute("confab", confab.requests().begin(http.userAgent())));
+        server.routes.before(http ->
+                http.attribute("confab", confab.requests().begin(http.userAgent(), http.path(), http.contentType())));
         server.requestLogger.http(
                 (http, ms) -> http.<Request>attribute("confab").end(http.statusCode()));
         server.routes.get("/quote", this::quote);
