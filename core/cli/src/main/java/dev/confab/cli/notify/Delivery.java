@@ -91,7 +91,7 @@ final class Delivery {
             return "; redirects are not followed, so put the final URL into the file";
         } else if (isRefusal(answer)) {
             return format == Format.JSON
-                    ? "; a chat needs --format chat"
+                    ? "; a chat needs --format chat, or a relay"
                     : "; a chat that does not take Slack's format needs a relay";
         }
         return status / 100 == 4 && status != 429 && answer.error().isEmpty()

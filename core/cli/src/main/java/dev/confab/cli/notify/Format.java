@@ -49,6 +49,11 @@ enum Format {
         return this == CHAT ? Duration.ofSeconds(1) : Duration.ZERO;
     }
 
+    /** The longest wait that a receiver can ask for. Discord gives milliseconds in place of seconds, so a chat gets less. */
+    Duration retryAfterMax() {
+        return this == CHAT ? Duration.ofMinutes(1) : Duration.ofHours(1);
+    }
+
     /** Makes one line of untrusted text, which cannot mention anybody or make a link. */
     private static String line(String text) {
         String cut = text.codePointCount(0, text.length()) > LINE_CODE_POINTS_MAX

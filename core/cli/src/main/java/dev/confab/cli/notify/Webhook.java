@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 
@@ -55,7 +57,7 @@ final class Webhook {
         Route route = url.isLoopback() ? new Route.Direct() : proxies.routeTo(url.uri());
         try {
             HttpURLConnection connection = open(route, url, event.id());
-            return send(connection, () -> exchange(connection, url, event, format));
+            return send(connection, url, event, format);
         } catch (SSLException e) {
             return new Result.Failed(
                     "TLS failed; check that Java trusts the webhook's certificate, and that it names the host");
@@ -80,31 +82,38 @@ final class Webhook {
     }
 
     /** On another thread, because the connection ignores interrupts, and its timeouts do not limit an answer that trickles. */
-    private Result send(HttpURLConnection connection, Callable<Result> task) throws IOException, InterruptedException {
-        FutureTask<Result> exchange = new FutureTask<>(task);
+    private Result send(HttpURLConnection connection, WebhookUrl url, Event event, Format format)
+            throws IOException, InterruptedException {
+        AtomicReference<Result> byStatus = new AtomicReference<>(); // counts if the rest of the answer is lost
+        FutureTask<Result> exchange = new FutureTask<>(() -> {
+            try (OutputStream out = connection.getOutputStream()) {
+                out.write(format.body(event).getBytes(UTF_8));
+            }
+            int status = connection.getResponseCode();
+            Duration retryAfter = retryAfter(connection, format);
+            byStatus.set(new Result.Answered(status, retryAfter, ""));
+            return new Result.Answered(status, retryAfter, error(connection, url, format));
+        });
         startDaemon(exchange);
         try {
             return exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException cause ? cause : new IOException(e);
+            return Optional.ofNullable(byStatus.get())
+                    .orElseThrow(() -> e.getCause() instanceof IOException cause ? cause : new IOException(e));
         } catch (TimeoutException e) {
-            return new Result.Failed("no answer within " + timeout.toMillis() + " ms; see --timeout");
+            return Objects.requireNonNullElse(
+                    byStatus.get(), new Result.Failed("no answer within " + timeout.toMillis() + " ms; see --timeout"));
         } finally {
             startDaemon(connection::disconnect); // it may wait for a blocked write
         }
     }
 
-    private static Result exchange(HttpURLConnection connection, WebhookUrl url, Event event, Format format)
-            throws IOException {
-        try (OutputStream out = connection.getOutputStream()) {
-            out.write(format.body(event).getBytes(UTF_8));
-        }
+    private static String error(HttpURLConnection connection, WebhookUrl url, Format format) throws IOException {
         int status = connection.getResponseCode();
         try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
             String answer = in == null ? "" : new String(in.readNBytes(ANSWER_BYTES_MAX), UTF_8).strip();
             String word = answer.matches("[a-z_]{1,40}") && !url.contains(answer) ? answer : "";
-            return new Result.Answered(
-                    status, retryAfter(connection, format), status / 100 == 2 ? errorCode(answer, format) : word);
+            return status / 100 == 2 ? errorCode(answer, format) : word;
         }
     }
 
@@ -115,7 +124,7 @@ final class Webhook {
             for (String name : format == Format.CHAT ? List.of("errcode", "code") : List.of("errcode")) {
                 String code = String.valueOf(members.get(name));
                 if (!code.matches("null|0|200|")) {
-                    return code.matches("-?\\d{1,9}") ? name + " " + code : "another " + name + " than 0";
+                    return code.matches("-?\\d{1,9}") ? name + " " + code : "a non-zero " + name;
                 }
             }
             return "";
@@ -124,13 +133,13 @@ final class Webhook {
         }
     }
 
-    /** The header has seconds or a date. Discord gives milliseconds, so a chat gets a lower limit. */
+    /** The header has seconds or a date. */
     private static Duration retryAfter(HttpURLConnection answer, Format format) {
         long untilDate = answer.getHeaderFieldDate("Retry-After", 0) / 1_000
                 - Instant.now().getEpochSecond();
         long seconds = answer.getHeaderFieldLong("Retry-After", untilDate);
-        long secondsMax = format == Format.CHAT ? 60 : 3_600;
-        return Duration.ofSeconds(Math.max(0, Math.min(seconds, secondsMax)));
+        return Duration.ofSeconds(
+                Math.max(0, Math.min(seconds, format.retryAfterMax().toSeconds())));
     }
 
     private static void startDaemon(Runnable task) {

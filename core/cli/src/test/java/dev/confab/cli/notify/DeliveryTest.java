@@ -55,6 +55,15 @@ final class DeliveryTest {
     }
 
     @Test
+    void shouldGoByTheStatusIfTheRestOfTheAnswerIsLost() throws InterruptedException {
+        receiver.breaksOffAfterStatus = true;
+
+        delivery(Format.JSON).deliver(event("a"));
+
+        assertThat(receiver.posts).hasSize(1);
+    }
+
+    @Test
     void shouldBackOffUpToAMinuteAndKeepTheId() throws InterruptedException {
         receiver.statuses.addAll(List.of(500, 503, 404, 401, 403, 410, 302, 307));
 
@@ -98,7 +107,7 @@ final class DeliveryTest {
             CHAT | 200 | {"errcode": 40008}               | 200 with errcode 40008; a chat that does not take Slack's format
             JSON | 200 | {"errcode": -1}                  | 200 with errcode -1; a chat needs
             CHAT | 202 | {"errcode": 0, "code": "19002"}  | 202 with code 19002;
-            CHAT | 200 | {"code": "T0-B0-webhooksecret"}  | 200 with another code than 0;
+            CHAT | 200 | {"code": "T0-B0-webhooksecret"}  | 200 with a non-zero code;
             CHAT | 410 | channel_is_archived              | 410 with channel_is_archived; retrying
             CHAT | 404 | webhooksecret                    | 404; check the URL
             CHAT | 401 | hunter                           | 401; check the URL

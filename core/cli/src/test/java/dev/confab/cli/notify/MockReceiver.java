@@ -39,6 +39,7 @@ public final class MockReceiver implements AutoCloseable {
     final Queue<String> bodies = new ConcurrentLinkedQueue<>();
 
     volatile String retryAfter = "1";
+    volatile boolean breaksOffAfterStatus;
     volatile Predicate<String> isRefused = body -> false;
 
     final int port = FreePorts.port();
@@ -90,6 +91,11 @@ public final class MockReceiver implements AutoCloseable {
         posts.add(new Post(exchange.getRequestURI(), exchange.getRequestHeaders(), body, status));
         if (status == HANG) {
             return;
+        }
+        if (breaksOffAfterStatus) {
+            exchange.sendResponseHeaders(status, 0);
+            exchange.getResponseBody().flush();
+            throw new IOException("so that the server closes the connection");
         }
         try (exchange) {
             if (status == 429) {
