@@ -42,15 +42,8 @@ public final class Requests {
      *
      * @param userAgent its header {@code User-Agent}, or null. The health probes of Kubernetes, Envoy, Consul and the load balancers of AWS
      *     and Google are not counted, since their successes would hide failures
-     */
-    public Request begin(@Nullable String userAgent) {
-        return begin(userAgent, null, null);
-    }
-
-    /**
-     * As {@link #begin(String)}, for a server that may serve GraphQL or gRPC. They report failures with status 200, so it vouches for nothing.
-     *
-     * @param path its path, or null. One that contains {@code /graphql} is of GraphQL
+     * @param path its path, or null. With {@code /graphql} in it, it is a GraphQL request. These and those of gRPC can fail with status
+     *     200, so that is no evidence
      * @param contentType its header {@code Content-Type}, or null
      */
     public Request begin(@Nullable String userAgent, @Nullable String path, @Nullable String contentType) {

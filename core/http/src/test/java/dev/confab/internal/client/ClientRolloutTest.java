@@ -128,7 +128,8 @@ final class ClientRolloutTest {
         application.awaitSize(2);
         awaitPending(control, "it requires evidence, and has none");
 
-        IntStream.range(0, 20).forEach(request -> requests.begin(null).end(500));
+        IntStream.range(0, 20)
+                .forEach(request -> requests.begin(null, "/", null).end(500));
 
         awaitPending(control, "most requests fail or are slow");
     }
@@ -145,7 +146,8 @@ final class ClientRolloutTest {
     void shouldAbortAValueThatFailsTheRequestsOfAClient() {
         Application application = start(options("orders"));
         Requests requests = application.confab.requests();
-        IntStream.range(0, 1_000).forEach(request -> requests.begin(null).end(200));
+        IntStream.range(0, 1_000)
+                .forEach(request -> requests.begin(null, "/", null).end(200));
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(rollout("2").preview().toString())
                         .contains("step 1")
@@ -157,7 +159,8 @@ final class ClientRolloutTest {
             assertThat(evidence.unreadKeys()).containsExactly(Map.entry(ORDERS, List.of("typo")));
         });
 
-        IntStream.range(0, 20).forEach(request -> requests.begin(null).end(500));
+        IntStream.range(0, 20)
+                .forEach(request -> requests.begin(null, "/", null).end(500));
 
         assertThat(end(control)).contains("aborted", "client is unwell").doesNotContain("1000");
         RolloutEvidence evidence = SingleVoter.instanceOf(voter)

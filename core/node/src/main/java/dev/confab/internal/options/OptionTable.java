@@ -237,7 +237,7 @@ public final class OptionTable {
             Option.of(ERROR_RISE + "=" + ERROR_RISE_DEFAULT, String.class)
                     .forApplications()
                     .is(
-                            "By how many percentage points the share of HTTP server errors may rise while the application tries a rollout's candidates. More aborts the rollout. To do without the check of requests, also of slow ones, set off."),
+                            "By how many percentage points the share of HTTP server errors may rise while the application tries a rollout's candidates. More aborts the rollout, and the same rise of slow requests pauses it. To do without the check of requests, set off."),
             Option.of("in-memory", Boolean.class)
                     .forApplications()
                     .is(

@@ -62,7 +62,7 @@ final class ReportedRequestsTest {
     void shouldHaveNoCheckIfTheOptionIsOff() {
         try (Confab started = Confab.startFromEnvironment(
                 Map.of("CONFAB_SINGLE", "true", "CONFAB_LISTEN", "127.0.0.1:0", "CONFAB_ROLLOUT_ERROR_RISE", "off"))) {
-            started.requests().begin(null).end(500);
+            started.requests().begin(null, "/", null).end(500);
 
             awaitUnseen(startRollout(started), "no check");
         }
@@ -70,8 +70,8 @@ final class ReportedRequestsTest {
 
     @Test
     void shouldCountARequestOnceWhicheverThreadsEndIt() {
-        Requests.Request answered = confab.requests().begin("curl/8");
-        Requests.Request failedLate = confab.requests().begin(null);
+        Requests.Request answered = confab.requests().begin("curl/8", "/", null);
+        Requests.Request failedLate = confab.requests().begin(null, "/", null);
 
         CompletableFuture.runAsync(() -> answered.end(404)).join();
         answered.end(200);
@@ -91,7 +91,7 @@ final class ReportedRequestsTest {
 
     @Test
     void shouldLeaveOutHealthProbes() {
-        confab.requests().begin("kube-probe/1.34").end(200);
+        confab.requests().begin("kube-probe/1.34", "/", null).end(200);
 
         assertThat(log().total()).isEqualTo(RequestCount.NONE);
     }
@@ -100,15 +100,15 @@ final class ReportedRequestsTest {
     void shouldAddToTheLogOfAFramework() {
         RequestLog frameworks = new RequestCheck(0.01).start(confab);
 
-        confab.requests().begin(null).end(500);
+        confab.requests().begin(null, "/", null).end(500);
 
         assertThat(frameworks.total().errors()).isOne();
     }
 
     @Test
     void shouldKeepOnlySoManyRequestsThatNeverEnd() {
-        IntStream.range(0, RequestLog.OPEN_MAX).forEach(i -> confab.requests().begin(null));
-        Requests.Request further = confab.requests().begin(null);
+        IntStream.range(0, RequestLog.OPEN_MAX).forEach(i -> confab.requests().begin(null, "/", null));
+        Requests.Request further = confab.requests().begin(null, "/", null);
         assertThat(log().open()).hasSize(RequestLog.OPEN_MAX);
 
         further.end(500);
@@ -118,7 +118,7 @@ final class ReportedRequestsTest {
 
     private void serve(int requests) {
         for (int i = 0; i < requests; i++) {
-            Requests.Request request = confab.requests().begin(null);
+            Requests.Request request = confab.requests().begin(null, "/", null);
             request.end(carrier.get(Subject.of("user-" + i)).equals("post") ? 200 : 500);
         }
     }
