@@ -256,6 +256,23 @@ final class RolloutClusterTest {
                         cluster.nodes().stream().allMatch(node -> node.peers().size() == count));
     }
 
+    @Test
+    @Execution(CONCURRENT)
+    void shouldCountOnlyTheNodesWithTheLayerIfNobodyIsKnownToRead() {
+        try (Confab orders = Confab.start(canary(cluster.addresses().get(0))
+                        .label("application", "orders")
+                        .build())
+                .awaitReady(PATIENCE)) {
+            var layers = orders.layered("app", "orders");
+            awaitPeers(3);
+
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(rollout("20").preview().plan())
+                            .contains("step 1: 1 of 1 instance of orders, observed for 5m"));
+            Reachability.keep(layers);
+        }
+    }
+
     private Rollout rollout(String pool) {
         return cluster.node(0).rollout().put("app", "pool", pool).steps(Step.nodes(1), Step.percent(100));
     }

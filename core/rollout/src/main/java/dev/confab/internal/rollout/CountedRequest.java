@@ -31,7 +31,7 @@ public final class CountedRequest {
         log.onEnd(this, how);
     }
 
-    /** Says before its end that it may fail with status 200, so that its answer vouches for nothing. */
+    /** Marks a GraphQL or gRPC request, whose 200 is no evidence. Call it before {@link #end}. */
     public void markAsHidingFailures() {
         hidesFailures = true;
     }

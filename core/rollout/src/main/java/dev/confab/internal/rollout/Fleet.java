@@ -6,6 +6,7 @@ import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.state.rollout.RolloutRecord;
 import dev.confab.rollout.Step;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -275,7 +276,7 @@ final class Fleet {
 
     /**
      * After a failed start only another start can show whether the candidates are to blame, so no running node takes its place early.
-     * Nor does the last instance of its application.
+     * The last stable instance of an application does not replace it early either.
      */
     private boolean mayReturn(NodeRun left) {
         boolean isSuspect = departures.suspects().contains(left);
@@ -291,7 +292,7 @@ final class Fleet {
     }
 
     /** Whether some of those holders have the step's label, and read all that nodes with it read. True if the step names no label. */
-    boolean isLabelCovered(Step step, List<NodeRun> holders) {
+    boolean isLabelCovered(Step step, Collection<NodeRun> holders) {
         List<NodeRun> labelled =
                 holders.stream().filter(run -> run.hasLabelOf(step)).toList();
         BitSet untried = new BitSet();

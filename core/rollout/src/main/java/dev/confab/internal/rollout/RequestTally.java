@@ -16,7 +16,7 @@ final class RequestTally {
 
     /**
      * @param hanging how many of the slow requests are still open
-     * @param hidingFailures how many of the decided requests are of GraphQL or gRPC
+     * @param hidingFailures how many of the decided requests are GraphQL or gRPC requests
      */
     record Reading(RequestCount count, long hanging, long hidingFailures) {
 

@@ -2,6 +2,7 @@ package dev.confab.internal.rollout;
 
 import dev.confab.internal.state.rollout.RolloutPlan;
 import dev.confab.rollout.Step;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -24,6 +25,7 @@ final class StepCount {
     private final List<Step> stepsSoFar;
     private final boolean isForAll;
     private final Map<String, List<NodeRun>> instances = new TreeMap<>();
+    private final List<List<NodeRun>> running = new ArrayList<>(); // also those that are silent
     private final Set<NodeRun> counted = new HashSet<>();
     private final long holdersMax;
 
@@ -34,21 +36,24 @@ final class StepCount {
         this.stepsSoFar = Stream.concat(plan.steps().stream().takeWhile(each -> !each.equals(step)), Stream.of(step))
                 .toList();
         this.isForAll = stepsSoFar.contains(Step.percent(100));
-        List<NodeRun> all = Stream.concat(fleet.living(), fleet.restarting().stream())
-                .filter(run -> run.isIncluded || (run.reach != NodeRun.Reach.UNKNOWN && responds.test(run)))
-                .toList();
+        List<NodeRun> all =
+                Stream.concat(fleet.living(), fleet.restarting().stream()).toList();
         NodeRun.Reach highest = highest(all);
         long spares = 0;
         for (List<NodeRun> runs : all.stream()
                 .collect(Collectors.groupingBy(run -> run.application))
                 .values()) {
-            NodeRun.Reach own = highest(runs);
             // An application of the same name can run in another environment. A holder that starts has not said yet
             // what it reads.
+            NodeRun.Reach own = highest(runs);
+            Predicate<NodeRun> isAlike = run -> isForAll || run.reach == own || run.reach == NodeRun.Reach.UNKNOWN;
+            running.add(runs.stream()
+                    .filter(run -> !run.hasEnded && (run.isIncluded || isAlike.test(run)))
+                    .toList());
             List<NodeRun> alike = runs.stream()
-                    .filter(run -> isForAll
-                            || run.reach == own
-                            || (run.isIncluded && (run.reach == NodeRun.Reach.UNKNOWN || fleet.isYoung(run))))
+                    .filter(run -> run.isIncluded
+                            ? isAlike.test(run) || fleet.isYoung(run)
+                            : isAlike.test(run) && run.reach != NodeRun.Reach.UNKNOWN && responds.test(run))
                     .toList();
             instances.put(runs.get(0).application, alike);
             if (isForAll || own == highest || own == NodeRun.Reach.UNKNOWN) {
@@ -76,7 +81,9 @@ final class StepCount {
 
     /** The nodes that count, by application. */
     List<List<NodeRun>> byApplication() {
-        return instances.values().stream().filter(runs -> counts(runs.get(0))).toList();
+        return instances.values().stream()
+                .filter(runs -> runs.stream().anyMatch(this::counts))
+                .toList();
     }
 
     /** How many of the nodes that count should have the candidates. */
@@ -106,13 +113,12 @@ final class StepCount {
                 && alike.stream().allMatch(other -> other.equals(run) != holders.contains(other));
     }
 
-    /** For each application whose several running instances are all among the holders, those of which one has to give up. */
+    /** For each application whose several instances are all holders, those that may return to the stable values. */
     List<List<NodeRun>> withoutSpare(Set<NodeRun> holders) {
-        return instances.values().stream()
-                .map(alike -> alike.stream().filter(run -> !run.hasEnded).toList())
-                .filter(running -> running.size() > 1 && holders.containsAll(running))
-                .map(running -> running.stream().filter(run -> !isAskedFor(run)).toList())
-                .filter(running -> !running.isEmpty())
+        return running.stream()
+                .filter(runs -> runs.size() > 1 && holders.containsAll(runs))
+                .map(runs -> runs.stream().filter(run -> !isAskedFor(run)).toList())
+                .filter(runs -> !runs.isEmpty())
                 .toList();
     }
 

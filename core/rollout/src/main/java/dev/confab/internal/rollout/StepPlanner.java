@@ -9,6 +9,7 @@ import dev.confab.rollout.Step;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -61,7 +62,7 @@ final class StepPlanner {
         this.sparesOlderNodes =
                 rollout.progress().latestStep() == rollout.progress().step()
                         && fleet.departures().haveOnlyHoldersLeft();
-        this.isAnyFollowerSilent = others.stream().anyMatch(run -> !isVoter(run) && !reports.hasAnswered(run.id()));
+        this.isAnyFollowerSilent = others.stream().anyMatch(run -> !isVoter(run) && !hasReported(run));
     }
 
     /** Newcomers come before older nodes, which a running deployment is about to stop. */
@@ -85,10 +86,7 @@ final class StepPlanner {
         } else {
             fillShare(count);
         }
-        // A node that is silent for one round still has the stable values.
-        new StepCount(rollout.plan(), step, fleet, run -> true)
-                .withoutSpare(chosen)
-                .forEach(this::spareOneOf);
+        count.withoutSpare(chosen).forEach(this::spareOneOf);
         return count;
     }
 
@@ -120,19 +118,27 @@ final class StepPlanner {
                         && applications.add(run.application),
                 wanted);
         add(count, count::counts, wanted);
-        drop(run -> !count.counts(run) && run.reads.isEmpty(), Math.min(added.size(), chosen.size() - wanted));
+        if (count.among(chosen) > 0) {
+            drop(run -> !count.counts(run) && run.reads.isEmpty() && !isTryingAStart(run), chosen.size());
+        }
         add(count, run -> chosen.isEmpty(), Long.MAX_VALUE); // no reader can take it, and the step will name them
     }
 
     /** After newcomers or scaling down. Nodes without a label that read different keys are different applications. */
     private void spareOneOf(List<NodeRun> instances) {
-        instances.stream()
-                .filter(run -> !run.application.isEmpty() || hasStandIn(run))
-                .min(Comparator.comparing((NodeRun run) -> !hasStandIn(run))
-                        .thenComparing(run -> !isProven(run))
-                        .thenComparing(NodeRun::mayHaveStartedWithCandidates)
-                        .thenComparingLong(run -> -run.takenNanos))
-                .ifPresent(this::drop);
+        if (!instances.get(0).application.isEmpty() || instances.stream().anyMatch(this::hasStandIn)) {
+            drop(Collections.min(
+                    instances,
+                    Comparator.comparing(this::isTryingAStart)
+                            .thenComparing(run -> !hasStandIn(run))
+                            .thenComparing(run -> !isProven(run))
+                            .thenComparingLong(run -> -run.takenNanos)));
+        }
+    }
+
+    /** If it gave the candidates up, its failure would not count against them. */
+    private boolean isTryingAStart(NodeRun holder) {
+        return holder.mayHaveStartedWithCandidates() && !isProven(holder);
     }
 
     /** A holder on probation is not dropped: its trial may be about to fail. */
@@ -158,26 +164,30 @@ final class StepPlanner {
     private void drop(NodeRun holder) {
         if (chosen.remove(holder)) {
             others.add(holder);
-            var unused = added.remove(holder.id()) || dropped.add(holder.id());
+            if (!added.remove(holder.id())) {
+                dropped.add(holder.id());
+            }
         }
     }
 
     private boolean hasStandIn(NodeRun holder) {
         boolean isNeeded = !holder.reads.isEmpty()
                 || fleet.departures().suspects().stream().anyMatch(holder::isOfSameApplicationAs);
-        return !isNeeded
-                || chosen.stream()
-                        .anyMatch(other -> !other.equals(holder)
-                                && !other.hasEnded
-                                && other.isOfSameApplicationAs(holder)
-                                && holder.reads.stream().allMatch(other.reads::get));
+        return !isNeeded || chosen.stream().anyMatch(other -> standsIn(other, holder));
     }
 
-    /** Adds nodes until so many holders count. */
+    private static boolean standsIn(NodeRun other, NodeRun holder) {
+        return !other.equals(holder)
+                && !other.hasEnded
+                && other.isOfSameApplicationAs(holder)
+                && holder.reads.stream().allMatch(other.reads::get);
+    }
+
+    /** Adds nodes until so many holders count. The predicate is tested last, so it may record the node as chosen. */
     private void add(StepCount count, Predicate<NodeRun> isNeeded, long upTo) {
         long counting = count.among(chosen);
         for (NodeRun run : others) {
-            if (counting < upTo && isAvailable(run) && isNeeded.test(run) && !mustStayStable(run, count)) {
+            if (counting < upTo && isAvailable(run) && !mustStayStable(run, count) && isNeeded.test(run)) {
                 chosen.add(run);
                 added.add(run.id());
                 untried.andNot(run.reads);
@@ -187,18 +197,26 @@ final class StepPlanner {
         others.removeIf(chosen::contains);
     }
 
+    /** For a key that no holder reads, the last instance can take the place of a holder. */
     private boolean mustStayStable(NodeRun run, StepCount count) {
-        return count.isLastSpare(run, chosen) && !(run.application.isEmpty() && run.reads.intersects(untried));
+        return count.isLastSpare(run, chosen)
+                && !(run.reads.intersects(untried)
+                        && (run.application.isEmpty()
+                                || chosen.stream().anyMatch(holder -> !holder.hasEnded && standsIn(run, holder))));
     }
 
     /** No voter takes the place of a silent follower, which may only be slow. */
     private boolean isAvailable(NodeRun run) {
-        return reports.hasAnswered(run.id())
+        return hasReported(run)
                 && !run.isIncluded
-                && run.reach != NodeRun.Reach.UNKNOWN
                 && (!sparesOlderNodes || fleet.isYoung(run))
                 && !(isVoter(run) && isAnyFollowerSilent)
                 && voters.allows(run.id(), added, reports);
+    }
+
+    /** A node that lags answers without knowing the rollout. */
+    private boolean hasReported(NodeRun run) {
+        return reports.hasAnswered(run.id()) && run.reach != NodeRun.Reach.UNKNOWN;
     }
 
     /** Whether a node gets the candidates, or gives them up. */
@@ -217,7 +235,7 @@ final class StepPlanner {
 
     /** See {@link Fleet#isLabelCovered}. */
     boolean hasHolderFor(Step step) {
-        return fleet.isLabelCovered(step, List.copyOf(chosen));
+        return fleet.isLabelCovered(step, chosen);
     }
 
     Set<NodeRun> chosen() {
@@ -233,7 +251,7 @@ final class StepPlanner {
      * The threshold of a step in percent is that share, so nodes that start later get the candidates as often as the step says. That of a
      * step that counts nodes is 0. Nodes on the wrong side of it are named, and so are all voters: they never get candidates by chance.
      * Nodes without READ are named too, so that the admission does not count them as holders; but their names must not make a step too large.
-     * Nor must those of the nodes that do not count: then it names only the holders.
+     * If the record is still too large, the threshold is 0 and only holders are named.
      */
     Admission admission(Step step) {
         long threshold = step.isPercent() ? step.countOf(AudienceHash.POSITIONS) : 0;

@@ -45,7 +45,9 @@ final class StepShareModelTest {
             int asked = text.endsWith("%")
                     ? (all * Integer.parseInt(text.replace("%", "")) + 99) / 100
                     : Integer.parseInt(text);
-            if (!isForAll()) {
+            if (isForAll()) {
+                assertThat(applications).allMatch(each -> holdersOf(each) == each.pods.size());
+            } else {
                 assertThat(cluster.holders()).as(cluster.summary()).hasSize(Math.min(asked, most));
                 assertThat(reached.stream().mapToLong(this::holdersOf).sum()).isEqualTo(Math.min(asked, most));
                 assertThat(secondsWithoutSpare.values()).containsOnly(0);

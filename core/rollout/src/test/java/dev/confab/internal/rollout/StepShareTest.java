@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A step is a share of the instances that the change can reach. The three voters have nothing to do with it. */
 final class StepShareTest {
@@ -54,7 +56,76 @@ final class StepShareTest {
         fleet.lagging.clear();
         fleet.run(2);
 
-        assertThat(fleet.holders()).filteredOn(orders::contains).hasSize(1);
+        assertThat(fleet.holders()).singleElement().isIn(orders);
+    }
+
+    @Test
+    void shouldChooseNoVoterInPlaceOfFollowersThatLackTheRollout() {
+        start(Step.percent(25));
+        fleet.lagging.addAll(pods("orders", 4, READS_BOTH));
+
+        fleet.run(1);
+
+        assertThat(fleet.holders()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", ""})
+    void shouldLeaveTheCandidatesToTheHolderThatStartsWithThem(String application) {
+        start(Step.percent(50));
+        pods(application, 1, READS_BOTH);
+        fleet.run(20);
+
+        PeerId starting = joinAsHolder(application, KeyUse.NONE);
+        fleet.run(2);
+        fleet.stop(starting, MemberState.DEAD);
+        fleet.run(1);
+
+        assertThat(fleet.summary()).startsWith("aborted");
+    }
+
+    @Test
+    void shouldSpareAnInstanceWhileOnlyANewVersionIsKnownToRead() {
+        start(Step.percent(50));
+        List<PeerId> orders = pods("orders", 2, KeyUse.NONE);
+        fleet.run(5);
+        PeerId spare = spareOf(orders);
+        joinAsHolder("orders", READS_BOTH);
+        fleet.run(3);
+
+        fleet.stop(spare, MemberState.LEFT);
+        fleet.run(2);
+
+        assertThat(fleet.holders()).hasSize(1);
+    }
+
+    @Test
+    void shouldSwapAHolderForTheLastInstanceIfThatReadsMore() {
+        start(Step.percent(50));
+        List<PeerId> orders = pods("orders", 2, reads(0b01));
+        fleet.run(5);
+        PeerId spare = spareOf(orders);
+
+        fleet.uses.put(spare, READS_BOTH);
+        fleet.run(60);
+        assertThat(fleet.holders()).containsExactly(spare);
+        fleet.run(100);
+
+        assertThat(fleet.summary()).startsWith("promoted");
+    }
+
+    @Test
+    void shouldKeepTheHoldersUnderANewLeaderThatHasNotReachedTheLastInstance() {
+        start(Step.percent(75));
+        List<PeerId> orders = pods("orders", 4, READS_BOTH);
+        fleet.run(5);
+        List<PeerId> holders = fleet.holders();
+
+        fleet.silent.add(spareOf(orders));
+        fleet.term++;
+        fleet.run(2);
+
+        assertThat(fleet.holders()).isEqualTo(holders);
     }
 
     @Test
@@ -168,9 +239,35 @@ final class StepShareTest {
         fleet.withoutLayer.addAll(fleet.voters);
     }
 
+    private PeerId spareOf(List<PeerId> pods) {
+        return pods.stream()
+                .filter(pod -> !fleet.holders().contains(pod))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Under a name that the step's share includes. */
+    private PeerId joinAsHolder(String application, KeyUse use) {
+        String name = IntStream.range(0, 100)
+                .mapToObj(number -> "new-" + number)
+                .filter(each -> fleet.rollout()
+                        .progress()
+                        .admission()
+                        .includes(each, fleet.rollout().position(each)))
+                .findFirst()
+                .orElseThrow();
+        PeerId pod = fleet.join(name, labels(application));
+        fleet.uses.put(pod, use);
+        return pod;
+    }
+
+    private static Map<String, String> labels(String application) {
+        return application.isEmpty() ? Map.of() : Map.of("application", application);
+    }
+
     private List<PeerId> pods(String application, int count, KeyUse use) {
         List<PeerId> pods = IntStream.range(0, count)
-                .mapToObj(number -> fleet.join(application + "-" + number, Map.of("application", application)))
+                .mapToObj(number -> fleet.join(application + "pod-" + number, labels(application)))
                 .toList();
         pods.forEach(pod -> fleet.uses.put(pod, use));
         return pods;
