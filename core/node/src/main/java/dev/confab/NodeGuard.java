@@ -12,6 +12,7 @@ import dev.confab.internal.state.KeyOrder;
 import dev.confab.internal.state.State;
 import dev.confab.model.ImportMode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,7 +28,7 @@ record NodeGuard(History history, Encryption encryption, Force force) {
             return GuardedFile.asItIs(values);
         }
         boolean isFilled = !history.isOn() || history.awaitEarlier(HISTORY_MAX);
-        OpenSteps found = StepSearch.find(history, state, namespace);
+        OpenSteps found = StepSearch.find(history, state, List.of(namespace)).getOrDefault(namespace, OpenSteps.NONE);
         return StepGuard.guard(
                 new StepGuard.Write(
                         namespace, KeyOrder.values(state, namespace), values, mode == ImportMode.REPLACE, encryption),

@@ -28,13 +28,27 @@ public record OpenSteps(List<Step> steps, Optional<String> doubt) {
     }
 
     /**
-     * One value that a step took away: a key in all its spellings, or a list.
+     * One value that a step took away: a key in all its spellings, or a list. A rollback has one for each that it had since the target.
      *
      * @param key one of its keys that the step changed
      * @param values as they were stored; none if the step added it
      * @param offText if a {@code flag off} is still in effect, the flag's text
+     * @param writer empty if it is unknown
      */
-    public record Taken(String key, Map<String, String> values, Optional<String> offText) {}
+    public record Taken(String key, Map<String, String> values, Optional<String> offText, Optional<Writer> writer) {}
+
+    /**
+     * The commit that wrote a value. No commit says whether it came from a file, but those of one pipeline look alike.
+     *
+     * @param noFile whether it is certain that it came from none, as a temporary value is
+     */
+    public record Writer(long revision, String author, boolean withReason, boolean noFile) {
+
+        /** Equal for commits that may come from the same files. */
+        List<?> kind() {
+            return List.of(author, withReason, noFile);
+        }
+    }
 
     public boolean isEmpty() {
         return steps.isEmpty() && doubt.isEmpty();

@@ -5,6 +5,7 @@ import dev.confab.internal.checks.OffFlags;
 import dev.confab.internal.emergency.FileGroups.Match;
 import dev.confab.internal.emergency.OpenSteps.Step;
 import dev.confab.internal.emergency.OpenSteps.Taken;
+import dev.confab.internal.emergency.OpenSteps.Writer;
 import dev.confab.internal.findings.Code;
 import dev.confab.internal.flags.FlagText;
 import dev.confab.internal.state.EndedSteps;
@@ -19,8 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Compares one file with the open steps of its namespace. What a step took away stays away until a file is written that does not have it. A
@@ -101,29 +104,60 @@ public final class StepGuard {
     }
 
     private void judge(Step step) {
-        List<String> kept = new ArrayList<>();
-        List<String> unknown = new ArrayList<>();
-        List<String> dropped = new ArrayList<>();
-        for (Taken taken : step.taken()) {
-            Match match = file.match(taken);
-            if (match == Match.UNNAMED || isHeldOff(taken)) {
+        List<Taken> kept = new ArrayList<>();
+        List<Taken> unknown = new ArrayList<>();
+        List<Taken> dropped = new ArrayList<>();
+        Map<String, List<Taken>> byKey =
+                step.taken().stream().collect(Collectors.groupingBy(Taken::key, TreeMap::new, Collectors.toList()));
+        for (List<Taken> values : byKey.values()) {
+            Map<Match, List<Taken>> matches = values.stream().collect(Collectors.groupingBy(file::match));
+            boolean isHeld = values.get(0).offText().isEmpty();
+            if (matches.containsKey(Match.UNNAMED) || isHeldOff(values.get(0))) {
                 continue;
             }
-            if (match == Match.SAME && taken.offText().isEmpty()) {
-                kept.addAll(writtenKeys(taken));
-            } else if (match == Match.UNKNOWN && taken.offText().isEmpty() && !isForced) {
-                unknown.addAll(writtenKeys(taken));
+            if (isHeld && matches.containsKey(Match.SAME)) {
+                kept.addAll(matches.get(Match.SAME));
+            } else if (isHeld && matches.containsKey(Match.UNKNOWN) && !isForced) {
+                unknown.add(values.get(0));
             } else {
-                dropped.add(taken.key());
+                dropped.addAll(values);
             }
         }
-        end(step, dropped);
-        if (!isForced) {
-            leave(step, kept, dropped);
-            refuseUnknown(step, unknown);
-        } else {
-            warnOfOverruling(step, kept);
+        end(step, keysOf(dropped), byKey.size());
+        kept.removeIf(taken -> writtenKeys(taken).isEmpty());
+        if (isForced) {
+            warnOfOverruling(step, writtenKeys(kept));
+            return;
         }
+        List<Taken> reverted = revertedBeside(kept, dropped);
+        if (!reverted.isEmpty()) {
+            refuseMixture(step, kept, reverted);
+        } else if (!kept.isEmpty()) {
+            leave(step, writtenKeys(kept));
+        }
+        refuseUnknown(step, writtenKeys(unknown));
+    }
+
+    /** Those of the dropped values that may come from the same files as a kept one. */
+    private static List<Taken> revertedBeside(List<Taken> kept, List<Taken> dropped) {
+        Set<Optional<List<?>>> kinds = kept.stream()
+                .filter(StepGuard::mayBeFromFile)
+                .map(taken -> taken.writer().<List<?>>map(Writer::kind))
+                .collect(Collectors.toSet());
+        return dropped.stream()
+                .filter(taken -> mayBeFromFile(taken) && !kinds.isEmpty())
+                .filter(taken -> taken.writer().isEmpty()
+                        || kinds.contains(Optional.empty())
+                        || kinds.contains(taken.writer().map(Writer::kind)))
+                .toList();
+    }
+
+    private static boolean mayBeFromFile(Taken taken) {
+        return taken.writer().filter(Writer::noFile).isEmpty();
+    }
+
+    private static List<String> keysOf(List<Taken> values) {
+        return values.stream().map(Taken::key).distinct().toList();
     }
 
     private void warnOfOverruling(Step step, List<String> keys) {
@@ -149,31 +183,42 @@ public final class StepGuard {
                 .toList();
     }
 
-    private void end(Step step, List<String> keys) {
+    private List<String> writtenKeys(List<Taken> values) {
+        return values.stream()
+                .flatMap(taken -> writtenKeys(taken).stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private void end(Step step, List<String> keys, int allKeys) {
         endedKeys.addAll(keys);
-        if (keys.size() > 1 && keys.size() == step.taken().size()) {
+        if (keys.size() > 1 && keys.size() == allKeys) {
             ends.add(EndedSteps.markOf(step.revision()));
         } else {
             keys.forEach(key -> ends.add(EndedSteps.markOf(step.revision(), key)));
         }
     }
 
-    /** If the file has only some values of a step, nobody has reviewed what would be in effect. */
-    private void leave(Step step, List<String> kept, List<String> dropped) {
-        if (kept.isEmpty()) {
-            return;
-        }
-        List<String> names = kept.stream().sorted().toList();
-        if (dropped.isEmpty()) {
-            names.forEach(key -> left.addAll(file.keysOfGroup(key)));
-            (step.flagOff() ? leftOff : leftRolledBack).addAll(names);
-            warnings.add(Code.EMERGENCY_STEP.finding(step.name() + " changed " + NameList.of(names) + " in " + namespace
-                    + ", which is left alone; correct the file, or write what it says with " + FORCE));
-        } else {
-            refusals.add(Code.EMERGENCY_STEP.finding("the file of " + namespace + " would undo " + step.name() + " for "
-                    + NameList.of(names) + ", but not for " + NameList.of(dropped)
-                    + "; correct the file, or write that mixture with " + FORCE));
-        }
+    private void leave(Step step, List<String> keys) {
+        keys.forEach(key -> left.addAll(file.keysOfGroup(key)));
+        (step.flagOff() ? leftOff : leftRolledBack).addAll(keys);
+        warnings.add(Code.EMERGENCY_STEP.finding(step.name() + " changed " + NameList.of(keys) + " in " + namespace
+                + ", which is left alone; correct the file, or write what it says with " + FORCE));
+    }
+
+    /** If the file has only some of what files wrote, nobody has reviewed what would be in effect. */
+    private void refuseMixture(Step step, List<Taken> kept, List<Taken> reverted) {
+        Set<Writer> writers =
+                kept.stream().flatMap(taken -> taken.writer().stream()).collect(Collectors.toSet());
+        boolean isCertain =
+                reverted.stream().flatMap(taken -> taken.writer().stream()).anyMatch(writers::contains);
+        String keys = NameList.of(writtenKeys(kept));
+        refusals.add(Code.EMERGENCY_STEP.finding("the file of " + namespace + " would undo " + step.name() + " for "
+                + keys
+                + ", but not for " + NameList.of(keysOf(reverted))
+                + (isCertain ? "" : ", and the history cannot tell whether files wrote them all")
+                + "; in the file, set " + keys + " back to what the cluster has, or write that mixture with " + FORCE));
     }
 
     private void refuseUnknown(Step step, List<String> keys) {

@@ -9,6 +9,7 @@ import dev.confab.history.HistoryOptions;
 import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
 import dev.confab.history.KeyMove;
+import dev.confab.history.PastCommit;
 import dev.confab.history.PastStore;
 import dev.confab.history.PastView;
 import dev.confab.internal.disk.NewerFormatException;
@@ -32,6 +33,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -479,12 +482,21 @@ public final class History implements ReplicaObserver, AutoCloseable {
      * @param key only commits that changed this key, and only what they did to it; null for all
      */
     public HistoryPage page(String namespace, @Nullable String key, HistoryRange range) {
-        return page(namespace, key, range, new SharedRecords());
+        return reads.page(namespace, key, range);
     }
 
-    /** As the other, for a caller that reads the pages of many namespaces. */
-    public HistoryPage page(String namespace, @Nullable String key, HistoryRange range, SharedRecords shared) {
-        return reads.page(namespace, key, range, shared);
+    /**
+     * Passes all commits of those namespaces up to that revision to a consumer for each, newest first, and returns the consumers. The
+     * commits lack their moves and drops. Each is read once, however many of the namespaces it changed.
+     */
+    public <T extends Consumer<PastCommit>> Map<String, T> walk(
+            Collection<String> namespaces, long upTo, Function<String, T> newConsumer) {
+        return reads.walk(namespaces, upTo, newConsumer);
+    }
+
+    /** Whether it lacks some commits although it has older ones. */
+    public boolean hasHole() {
+        return reads.hasHole();
     }
 
     /**

@@ -5,16 +5,19 @@ import dev.confab.history.AuditEntry;
 import dev.confab.history.AuditPage;
 import dev.confab.history.HistoryPage;
 import dev.confab.history.HistoryRange;
+import dev.confab.history.PastCommit;
 import dev.confab.history.PastView;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongToIntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +43,12 @@ sealed interface HistoryReads permits LocalReads, OnDemandReads {
 
     long recordBytesAt(String namespace, long revision);
 
-    HistoryPage page(String namespace, @Nullable String key, HistoryRange range, SharedRecords shared);
+    HistoryPage page(String namespace, @Nullable String key, HistoryRange range);
+
+    <T extends Consumer<PastCommit>> Map<String, T> walk(
+            Collection<String> namespaces, long upTo, Function<String, T> newConsumer);
+
+    boolean hasHole();
 
     AuditPage audit(HistoryRange range, @Nullable Predicate<String> names);
 

@@ -14,10 +14,12 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -121,8 +123,8 @@ record LocalReads(HistoryStore history, RejectedRequests rejectedRequests) imple
     }
 
     @Override
-    public HistoryPage page(String namespace, @Nullable String key, HistoryRange range, SharedRecords shared) {
-        return read(namespace, shared, reading -> {
+    public HistoryPage page(String namespace, @Nullable String key, HistoryRange range) {
+        return read(namespace, reading -> {
             Part part = history.look(
                     state -> Part.of(state, namespace, state.newestFirst(namespace, key, range), range, reading));
             List<PastCommit> commits = reading.commits(namespace, key, part.revisions(), part.rollbacks());
@@ -130,6 +132,28 @@ record LocalReads(HistoryStore history, RejectedRequests rejectedRequests) imple
                     .withEffects(namespace, key, commits, part.holes().isEmpty());
             return new HistoryPage(whole, part.next(), part.oldest(), part.holes());
         });
+    }
+
+    @Override
+    public <T extends Consumer<PastCommit>> Map<String, T> walk(
+            Collection<String> namespaces, long upTo, Function<String, T> newConsumer) {
+        return read(STORE, reading -> {
+            CommitWalk walk = new CommitWalk(upTo);
+            for (String name : namespaces) {
+                history.look(state -> {
+                    reading.take(
+                            state,
+                            walk.add(name, range -> state.newestFirst(name, null, range), state.rollbacks(name)));
+                    return walk;
+                });
+            }
+            return walk.run(reading, revision -> {}, newConsumer);
+        });
+    }
+
+    @Override
+    public boolean hasHole() {
+        return history.look(state -> !state.holes().isEmpty());
     }
 
     @Override
@@ -250,14 +274,10 @@ record LocalReads(HistoryStore history, RejectedRequests rejectedRequests) imple
         T from(RecordReader reading) throws IOException;
     }
 
-    private <T> T read(String what, Read<T> read) {
-        return read(what, new SharedRecords(), read);
-    }
-
     /** A file may be dropped just when it is to be read: the index does not lead there the second time. */
-    private <T> T read(String what, SharedRecords shared, Read<T> read) {
+    private <T> T read(String what, Read<T> read) {
         for (int attempt = 1; ; attempt++) {
-            try (RecordReader reading = new RecordReader(shared)) {
+            try (RecordReader reading = new RecordReader()) {
                 return read.from(reading);
             } catch (IOException e) {
                 if (attempt == 2 || !(e instanceof NoSuchFileException)) {

@@ -15,12 +15,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +105,7 @@ record OnDemandReads(FetchSessions sessions, RejectedRequests rejectedRequests) 
     }
 
     @Override
-    public HistoryPage page(String namespace, @Nullable String key, HistoryRange range, SharedRecords shared) {
+    public HistoryPage page(String namespace, @Nullable String key, HistoryRange range) {
         return sessions.read(past -> {
             List<Long> found = past.newestFirst(namespace, key, range);
             List<Long> shown = shown(found, range);
@@ -115,6 +117,26 @@ record OnDemandReads(FetchSessions sessions, RejectedRequests rejectedRequests) 
                     new PastNamespaces(past, reading).withEffects(namespace, key, commits, /* hasNoHoles= */ true);
             return new HistoryPage(whole, next(found, range), past.oldest(namespace), List.of());
         });
+    }
+
+    @Override
+    public <T extends Consumer<PastCommit>> Map<String, T> walk(
+            Collection<String> namespaces, long upTo, Function<String, T> newConsumer) {
+        return sessions.read(past -> {
+            CommitWalk walk = new CommitWalk(upTo);
+            for (String name : namespaces) {
+                var unused = walk.add(
+                        name, range -> past.newestFirst(name, null, range), past.rollbacks(name, past.oldest(name)));
+            }
+            RecordReader reading = new RecordReader();
+            return walk.run(
+                    reading, revision -> reading.take(revision, past.commits().bytes(revision)), newConsumer);
+        });
+    }
+
+    @Override
+    public boolean hasHole() {
+        return false;
     }
 
     @Override

@@ -57,7 +57,7 @@ record PastNamespaces(Values source, RecordReader reading) {
                     commit.rollbackTo(),
                     commit.rolledBackBy(),
                     moves.getOrDefault(commit.revision(), List.of()),
-                    reading.expiries(namespace, key, commit.revision()),
+                    commit.expiries(),
                     drop.keys(),
                     drop.brokenRules()));
         }

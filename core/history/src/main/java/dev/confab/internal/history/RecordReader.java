@@ -41,16 +41,6 @@ final class RecordReader implements AutoCloseable {
     /** A commit may have changed many of the namespaces that are asked for; given up when memory is short. */
     private final Map<Long, SoftReference<DecodedRecord>> decoded = new HashMap<>();
 
-    private final SharedRecords shared;
-
-    RecordReader() {
-        this(new SharedRecords());
-    }
-
-    RecordReader(SharedRecords shared) {
-        this.shared = shared;
-    }
-
     /** Notes where the commits of those revisions lie. Called with the history's lock held. */
     void take(HistoryIndex index, Collection<Long> revisions) {
         revisions.forEach(revision -> bodies.put(revision, index.body(revision)));
@@ -103,7 +93,7 @@ final class RecordReader implements AutoCloseable {
                     Rollbacks.rollbackTo(rollbacks, revision),
                     Rollbacks.rolledBackBy(rollbacks, revision, keys, reorders),
                     List.of(),
-                    List.of(),
+                    expiries(namespace, key, revision),
                     List.of(),
                     List.of()));
         }
@@ -111,7 +101,7 @@ final class RecordReader implements AutoCloseable {
     }
 
     /** What that commit did to the expiries of the namespace, or of that key of it. */
-    List<ExpiryChange> expiries(String namespace, @Nullable String key, long revision) throws IOException {
+    private List<ExpiryChange> expiries(String namespace, @Nullable String key, long revision) throws IOException {
         return steps(read(revision), SystemNamespaces.expiry(namespace), key).stream()
                 .map(step -> new ExpiryChange(
                         step.key(),
@@ -157,19 +147,16 @@ final class RecordReader implements AutoCloseable {
         SoftReference<DecodedRecord> before = decoded.get(revision);
         DecodedRecord known = before == null ? null : before.get();
         if (known == null) {
-            known = sharedOrDecoded(revision, bodies.getOrDefault(revision, RecordLocation.NONE));
+            known = new DecodedRecord(decode(revision, bodies.get(revision)));
             decoded.put(revision, new SoftReference<>(known));
         }
         return known;
     }
 
-    private DecodedRecord sharedOrDecoded(long revision, RecordLocation body) throws IOException {
-        DecodedRecord known = shared.find(revision, body);
-        if (known == null) {
-            known = new DecodedRecord(decode(revision, body));
-            shared.offer(body, known);
-        }
-        return known;
+    /** Frees the memory of a commit that is not read again. */
+    void forget(long revision) {
+        bodies.remove(revision);
+        decoded.remove(revision);
     }
 
     CommitRecord decode(long revision, @Nullable RecordLocation body) throws IOException {

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -78,36 +79,20 @@ class HistoryTest {
     }
 
     @Test
-    void shouldDecodeACommitOfSeveralNamespacesOnceForAllTheirPages() {
+    void shouldDecodeACommitOfSeveralNamespacesOnceForAllOfThem() {
         Shop shop = onDisk();
-        shop.update(new Operation.Put(ORDERS, "k", "1"), new Operation.Put("other", "k", "2"));
-        SharedRecords shared = new SharedRecords();
+        long first = shop.update(new Operation.Put(ORDERS, "k", "1"), new Operation.Put("other", "k", "2"));
+        long second = shop.put(ORDERS, "k", "3");
+        shop.put(ORDERS, "k", "too late");
+        Map<String, List<PastCommit>> read = Map.of(ORDERS, new ArrayList<>(), "other", new ArrayList<>());
 
-        PastCommit first =
-                shop.history().page(ORDERS, null, ALL, shared).commits().get(0);
-        PastCommit second =
-                shop.history().page("other", null, ALL, shared).commits().get(0);
+        shop.history().<Consumer<PastCommit>>walk(read.keySet(), second, name -> read.get(name)::add);
 
-        assertThat(second.time()).isSameAs(first.time());
-        assertThat(second)
-                .isEqualTo(shop.history().page("other", null, ALL).commits().get(0));
-    }
-
-    @Test
-    void shouldShareNoMoreRecordsThanItsLimit() {
-        Shop shop = inMemory(HistoryOptions.DEFAULT);
-        long revision = shop.update(new Operation.Put(ORDERS, "k", "1"), new Operation.Put("other", "k", "2"));
-        DecodedRecord decoded = new DecodedRecord(CommitRecord.of(shop.stateAt(revision - 1), shop.commit(revision)));
-        RecordLocation fitting = new RecordLocation.Filed(directory, 0, SharedRecords.BYTES_MAX);
-        RecordLocation beyond = new RecordLocation.Filed(directory, SharedRecords.BYTES_MAX, 1);
-        SharedRecords shared = new SharedRecords();
-
-        shared.offer(fitting, decoded);
-        shared.offer(beyond, decoded);
-
-        assertThat(shared.find(revision, fitting)).isSameAs(decoded);
-        assertThat(shared.find(revision + 1, fitting)).isNull();
-        assertThat(shared.find(revision, beyond)).isNull();
+        assertThat(read.get(ORDERS)).map(PastCommit::revision).containsExactly(second, first);
+        assertThat(read.get("other").get(0).time())
+                .isSameAs(read.get(ORDERS).get(1).time());
+        assertThat(read.get("other"))
+                .isEqualTo(shop.history().page("other", null, ALL).commits());
     }
 
     @Test

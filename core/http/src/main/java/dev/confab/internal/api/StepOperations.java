@@ -7,12 +7,10 @@ import dev.confab.internal.api.message.Problem;
 import dev.confab.internal.emergency.OpenSteps;
 import dev.confab.internal.emergency.StepSearch;
 import dev.confab.internal.history.History;
-import dev.confab.internal.history.SharedRecords;
 import dev.confab.internal.state.State;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Reads the emergency steps that still hold against files. */
@@ -44,15 +42,11 @@ final class StepOperations {
         if (!searched.isEmpty() && history.isOn() && !NodeOperations.awaitHistory(call)) {
             throw new Problem(Problem.Type.NO_QUORUM, "this node is still fetching its history; try again");
         }
-        Map<String, OpenSteps> found = new TreeMap<>();
-        SharedRecords shared = new SharedRecords();
-        for (String namespace : searched) {
-            OpenSteps open = StepSearch.find(history, shared, state, namespace);
-            open.steps().forEach(step -> step.taken().forEach(taken -> reserve(call, taken.values())));
-            if (!open.isEmpty()) {
-                found.put(namespace, open);
-            }
-        }
+        Map<String, OpenSteps> found = StepSearch.find(history, state, searched);
+        found.values().removeIf(OpenSteps::isEmpty);
+        found.values().stream()
+                .flatMap(open -> open.steps().stream())
+                .forEach(step -> step.taken().forEach(taken -> reserve(call, taken.values())));
         return new StepsView(found);
     }
 
