@@ -76,7 +76,15 @@ final class EmergencyStepsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"put NS a 1 --for 1h", "put NS a 3 --for 1h", "flag off NS x", "flag off NS x --for 1h"})
+    @ValueSource(
+            strings = {
+                "put NS a 3",
+                "remove NS a",
+                "put NS a 1 --for 1h",
+                "put NS a 3 --for 1h",
+                "flag off NS x",
+                "flag off NS x --for 1h"
+            })
     void shouldKeepAwayWhatWasMitigatedBeforeItsRollback(String mitigation) {
         write(FileWay.PLAN, "{a: 1, flags.x: true}");
         long good = node.sync().join();
@@ -87,6 +95,68 @@ final class EmergencyStepsTest {
         write(FileWay.SOURCE, "{a: 2, flags.x: true, b: 5}");
 
         assertThat(values()).isEqualTo(Map.of("a", "1", "flags.x", "true", "b", "5"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldHoldEachValueSinceTheTargetOfARollback(FileWay way) {
+        write(way, "{a: 1, hosts: [x]}");
+        long good = node.sync().join();
+        write(way, "{a: 2, hosts: [x, y]}");
+        write(way, "{a: 3, hosts: [z]}");
+        succeed("rollback " + name + " --yes --to " + good);
+
+        write(way, "{a: 2, hosts: [x, y], b: 1}");
+
+        assertThat(values()).isEqualTo(Map.of("a", "1", "hosts[0]", "x", "b", "1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1", "7"})
+    void shouldSeeNoMixtureInAPutOfAnotherKey(String next) {
+        write(FileWay.PLAN, "{a: 1, b: 1}");
+        long good = node.sync().join();
+        git.write(name + ".yml", "{a: 2, b: 1}").merge(name, "--because 2222222");
+        succeed("put " + name + " b 5");
+        succeed("rollback " + name + " --yes --to " + good);
+
+        write(FileWay.PLAN, "{a: 2, b: " + next + ", c: 1}");
+
+        assertThat(values()).isEqualTo(Map.of("a", "1", "b", next, "c", "1"));
+    }
+
+    @Test
+    void shouldRefuseAFileThatRevertsOneOfTwoMergesAndAdviseAWayWithoutTheBadValue() {
+        write(FileWay.PLAN, "{a: 1, b: 1}");
+        long good = node.sync().join();
+        write(FileWay.PLAN, "{a: 2, b: 1}");
+        write(FileWay.PLAN, "{a: 2, b: 2}");
+        succeed("rollback " + name + " --yes --to " + good);
+
+        Ended refused = git.write(name + ".yml", "{a: 2, b: 1}").merge(name, "");
+
+        assertThat(refused.exitCode()).isOne();
+        assertThat(refused.err()).contains("the history cannot tell", "set a back to what the cluster has");
+        write(FileWay.PLAN, "{a: 1, b: 1, c: 1}");
+    }
+
+    @Test
+    void shouldHoldTheRulesOfAHeldKeyUntilItIsReleased() {
+        write(FileWay.PLAN, "{min: 1, size: 1}");
+        long good = node.sync().join();
+        String rules = "max: type=integer required\nrule:range: min <= max\n";
+        git.write(name + ".schema", rules);
+        write(FileWay.PLAN, "{min: 1, size: 1, max: 5}");
+        succeed("rollback " + name + " --with-rules --yes --to " + good);
+        git.write(name + ".schema", rules + "size: type=integer\n");
+
+        write(FileWay.PLAN, "{min: 1, size: 2, max: 5}");
+
+        assertThat(values()).isEqualTo(Map.of("min", "1", "size", "2"));
+        assertThat(succeed("schema " + name).out()).contains("size").doesNotContain("max");
+        assertThat(succeed("plan ~/config --in " + name).err()).contains("such a key: max, rule:range");
+        write(FileWay.PLAN, "{min: 1, size: 2, max: 6}");
+        assertThat(succeed("schema " + name).out()).contains("required", "min <= max");
     }
 
     @Test

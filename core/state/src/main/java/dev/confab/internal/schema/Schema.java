@@ -175,6 +175,16 @@ public final class Schema {
         return found;
     }
 
+    /** The targets of all rules on which a value of that key depends: its own, that of its list, comparisons and JSON Schemas. */
+    public Stream<String> targetsFor(String key) {
+        List<KeyRule> own = new ArrayList<>(rulesFor(key, Spellings.ALL));
+        Optional.ofNullable(listRuleFor(key.split("\\[", 2)[0])).ifPresent(own::add);
+        return Stream.concat(
+                Stream.concat(own.stream(), comparisonsOf(Spellings.folded(key)).stream())
+                        .map(Rule::target),
+                own.stream().flatMap(rule -> rule.jsonSchema().stream()).map(JsonSchemaRule::targetOf));
+    }
+
     /** Whether that rule of this schema covers the key. */
     public boolean covers(KeyRule rule, String key, Spellings spellings) {
         return covers(rule, key, Spellings.foldedWords(key), spellings);

@@ -6,17 +6,24 @@ import dev.confab.internal.api.message.PlanMessages.StepsBody;
 import dev.confab.internal.checks.Encryption;
 import dev.confab.internal.emergency.OpenSteps;
 import dev.confab.internal.emergency.StepGuard;
+import dev.confab.internal.schema.Schema;
 import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.GuardedFile;
+import dev.confab.internal.text.NameList;
 import dev.confab.model.Finding;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the {@link StepGuard} on each file of a plan, and collects the results. Keys are named as {@code namespace:key}. Used for one plan. */
 final class PlannedSteps {
@@ -28,6 +35,7 @@ final class PlannedSteps {
     final List<String> refusals = new ArrayList<>();
 
     private final Map<String, OpenSteps> open;
+    private final Map<String, Set<String>> held = new HashMap<>();
     private final boolean isForced;
 
     PlannedSteps(PlanBody files, ClusterReader cluster) {
@@ -53,9 +61,31 @@ final class PlannedSteps {
         addNames(namespace, guard.leftOff(), leftOff);
         addNames(namespace, guard.endedKeys(), ended);
         GuardedFile guarded = guard.result();
+        held.put(namespace, guarded.left());
         guarded.warnings().stream().map(Finding::message).forEach(warnings::add);
         guarded.refusals().stream().map(Finding::message).forEach(refusals::add);
         return guarded;
+    }
+
+    /** Takes the rules that cover a held key out of those changes: they were written for the value that stays away. */
+    void holdRules(String namespace, Map<String, String> present, Map<String, @Nullable String> changes) {
+        Set<String> keys = held.getOrDefault(namespace, Set.of());
+        Set<String> targets = new TreeSet<>();
+        SortedMap<String, String> before = new TreeMap<>(present);
+        SortedMap<String, String> after = new TreeMap<>(present);
+        changes.forEach((target, text) -> after.compute(target, (same, old) -> text));
+        for (SortedMap<String, String> rules :
+                keys.isEmpty() ? List.<SortedMap<String, String>>of() : List.of(before, after)) {
+            Schema schema = Schema.read(rules);
+            keys.stream()
+                    .flatMap(schema::targetsFor)
+                    .filter(changes::containsKey)
+                    .forEach(targets::add);
+        }
+        if (changes.keySet().removeAll(targets)) {
+            warnings.add("these rules of " + namespace + " are left alone too, since they cover such a key: "
+                    + NameList.of(targets));
+        }
     }
 
     private static void addNames(String namespace, Collection<String> keys, List<String> names) {

@@ -158,6 +158,7 @@ public final class Planner {
                     .map(rule -> Rule.parse(rule.getKey(), rule.getValue()))
                     .toList();
             newRules = changes(present.rules(), SchemaFile.texts(wanted, present.rules()));
+            steps.holdRules(namespace, present.rules(), newRules);
         } else if (!present.rules().isEmpty()) {
             schemasLeftAlone.add(namespace);
         }
