@@ -2,6 +2,7 @@ package dev.confab.benchmarks.wide;
 
 import static dev.confab.benchmarks.wide.Site.BIG;
 
+import dev.confab.Rollback;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,6 +74,16 @@ final class FileRows {
             }
             return () -> plan(s, "reverted");
         });
+        rows.growing("url plan after rollbacks of all its namespaces, large commits", s -> {
+            for (int round = 0; round < 2; round++) {
+                writeApplications(s, "incident", "v".repeat(300) + s.next());
+                planAndApply(s, "incident");
+            }
+            Rollback all = s.node().rollback().to(s.revision() - 1);
+            IntStream.range(0, 50 * s.scale()).forEach(i -> all.namespace("staging/incident/app" + i));
+            all.commit().join();
+            return () -> plan(s, "incident");
+        });
     }
 
     private static void imports(Catalog<Site> rows) {
@@ -97,8 +108,12 @@ final class FileRows {
 
     /** Writes 50 files times the scale, in each of which one key of 21 is new. */
     private static void writeApplications(Site s, String name) throws IOException {
+        writeApplications(s, name, "v");
+    }
+
+    private static void writeApplications(Site s, String name, String others) throws IOException {
         String text = IntStream.range(0, 20)
-                .mapToObj(i -> "k" + i + ": v\n")
+                .mapToObj(i -> "k" + i + ": " + others + "\n")
                 .collect(Collectors.joining("", "changed: v" + s.next() + "\n", ""));
         for (int i = 0; i < 50 * s.scale(); i++) {
             s.file(name + "/staging/" + name + "/app" + i + ".yml", text);
