@@ -9,6 +9,7 @@ import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.NameRules;
+import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.StrandedData;
 import dev.confab.internal.voters.VoterChangeRequest;
 import dev.confab.internal.write.Outcomes;
@@ -51,6 +52,11 @@ public final class Author {
             @Override
             public void arrange(Transaction transaction, String namespace, List<String> keys) {
                 transaction.arrange(namespace, keys);
+            }
+
+            @Override
+            public void add(Transaction transaction, List<Operation> operations) {
+                transaction.operations.addAll(operations);
             }
 
             @Override

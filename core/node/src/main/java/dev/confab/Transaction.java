@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class Transaction {
 
     private final List<Condition> conditions = new ArrayList<>();
-    private final List<Operation> operations = new ArrayList<>();
+    final List<Operation> operations = new ArrayList<>();
     private WriteContext context;
     private boolean onlyIfChanged;
     private @Nullable Instant effectiveAt;

@@ -4,12 +4,15 @@ import dev.confab.history.PastCommit;
 import dev.confab.history.PastCommit.KeyStep;
 import dev.confab.internal.checks.FlagWarnings;
 import dev.confab.internal.checks.OffFlags;
+import dev.confab.internal.state.EndedSteps;
+import dev.confab.internal.state.Operation;
+import dev.confab.internal.state.State;
 import dev.confab.internal.state.seal.SealedText;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Recognises the commits of {@code flag off} and {@code flag on}. Pure. */
-final class FlagSteps {
+public final class FlagSteps {
 
     private FlagSteps() {}
 
@@ -29,6 +32,14 @@ final class FlagSteps {
                 .filter(change -> change.oldValue().filter(OffFlags::isOff).isEmpty() || wasTemporary(commit, change))
                 .map(KeyStep::key)
                 .findFirst();
+    }
+
+    /** What a write of that key does to the mark by which its {@code flag off} outlasts the history. */
+    public static Optional<Operation> markFor(
+            State state, String namespace, String key, Optional<String> text, String reason) {
+        boolean isOff = FlagWarnings.isFlag(key) && mayBeOff(text.orElse(null));
+        boolean isDue = isOff ? reason.contains(OffFlags.REASON_MARK) : EndedSteps.isMarkedOff(state, namespace, key);
+        return isDue ? Optional.of(EndedSteps.markingOff(state, namespace, key, isOff)) : Optional.empty();
     }
 
     private static boolean wasTemporary(PastCommit commit, KeyStep change) {

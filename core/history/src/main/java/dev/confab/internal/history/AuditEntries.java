@@ -50,7 +50,7 @@ final class AuditEntries {
             Change change = commit.changes().get(i);
             Optional<String> before =
                     Optional.ofNullable(commitRecord.replaced().get(i)).map(VersionedValue::value);
-            if (isShown(change.namespace())) {
+            if (isShown(change.namespace()) && !EndedSteps.isOffMark(change)) {
                 changes.add(change(change.namespace(), change.key(), before, change.value()));
             }
         }

@@ -5,6 +5,7 @@ import dev.confab.history.AuditEntry;
 import dev.confab.internal.gossip.wire.MalformedException;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.EndedSteps;
 import dev.confab.internal.state.SystemNamespaces;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -50,7 +51,9 @@ final class RecordScan {
             Set<String> reordered = new TreeSet<>();
             Commit commit = CommitRecord.scan(
                     WireReader.of(first, body.length()), WireReader.of(second, body.length()), (change, before) -> {
-                        if (AuditEntries.isShown(change.namespace())) {
+                        if (EndedSteps.isOffMark(change)) {
+                            return;
+                        } else if (AuditEntries.isShown(change.namespace())) {
                             named.add(change.namespace());
                             action.accept(
                                     AuditEntries.change(change.namespace(), change.key(), before, change.value()));

@@ -8,9 +8,15 @@ import dev.confab.internal.api.message.WriteMessages.ChangeBody;
 import dev.confab.internal.api.message.WriteMessages.ConditionBody;
 import dev.confab.internal.api.message.WriteMessages.TransactionBody;
 import dev.confab.internal.concurrent.Failures;
+import dev.confab.internal.emergency.FlagSteps;
+import dev.confab.internal.findings.Code;
 import dev.confab.internal.frontend.AuthorAccess;
 import dev.confab.internal.state.NameRules;
+import dev.confab.internal.state.Operation;
+import dev.confab.internal.write.Outcomes;
 import dev.confab.model.BreakingWriteException;
+import dev.confab.model.LimitExceededException;
+import dev.confab.model.Outcome;
 import dev.confab.model.Token;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,11 +26,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** Writes of single keys, and transactions. */
 public final class Transactions {
+    private static final String UNMARKED =
+            "a quota or limit has no room for the mark of this flag off, so files may undo"
+                    + " it once it has left the history; switch the flag off in its file too, or make room and repeat this";
+
     private Transactions() {}
 
     static Record put(Call call) {
@@ -101,30 +111,50 @@ public final class Transactions {
     private static Record run(Call call, Write write, List<Consumer<Transaction>> parts, List<ChangeBody> changes) {
         Predicate<Throwable> isStoppedSwitch =
                 failure -> failure instanceof BreakingWriteException && FlagSwitchOperation.isSwitch(call, changes);
-        Supplier<Transaction> unchecked =
-                () -> transaction(AuthorAccess.AUTHOR.get().forUndo(call.author()), parts);
-        Transaction checked = transaction(call.author(), parts);
+        Author unchecked = AuthorAccess.AUTHOR.get().forUndo(call.author());
         if (write.isDryRun()) {
-            DryRun dryRun = checked.dryRun();
+            DryRun dryRun = transaction(call.author(), parts, List.of()).dryRun();
             return write.dryRunAnswer(
                     dryRun.failure().filter(isStoppedSwitch).isPresent()
-                            ? unchecked.get().dryRun()
+                            ? transaction(unchecked, parts, List.of()).dryRun()
                             : dryRun);
         }
+        return write.answer(withFlagMarks(call, changes, marks -> {
+            try {
+                return transaction(call.author(), parts, marks).commit().join();
+            } catch (CompletionException e) {
+                call.refreshWithoutTokenCheck();
+                if (!isStoppedSwitch.test(Failures.unwrap(e))) {
+                    throw e;
+                }
+                return transaction(unchecked, parts, marks).commit().join();
+            }
+        }));
+    }
+
+    /** Commits with the mark of a {@code flag off}, or with its removal; without, if that does not fit. */
+    private static Outcome withFlagMarks(
+            Call call, List<ChangeBody> changes, Function<List<Operation>, Outcome> commit) {
+        String reason = call.query().find("because").orElse("");
+        List<Operation> marks = changes.stream()
+                .flatMap(one ->
+                        FlagSteps.markFor(call.state(), one.namespace(), one.key(), one.value(), reason).stream())
+                .toList();
         try {
-            return write.answer(checked.commit().join());
+            return commit.apply(marks);
         } catch (CompletionException e) {
-            call.refreshWithoutTokenCheck();
-            if (!isStoppedSwitch.test(Failures.unwrap(e))) {
+            if (marks.isEmpty() || !(Failures.unwrap(e) instanceof LimitExceededException)) {
                 throw e;
             }
-            return write.answer(unchecked.get().commit().join());
+            boolean isOff = marks.stream().anyMatch(Operation.Put.class::isInstance);
+            return Outcomes.warned(commit.apply(List.of()), Code.QUOTA, isOff ? List.of(UNMARKED) : List.of());
         }
     }
 
-    private static Transaction transaction(Author author, List<Consumer<Transaction>> parts) {
+    private static Transaction transaction(Author author, List<Consumer<Transaction>> parts, List<Operation> marks) {
         Transaction transaction = author.transaction();
         parts.forEach(part -> part.accept(transaction));
+        AuthorAccess.AUTHOR.get().add(transaction, marks);
         return transaction;
     }
 

@@ -24,6 +24,7 @@ import dev.confab.internal.json.TestJson;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.EndedSteps;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.access.Caller;
@@ -108,6 +109,23 @@ final class ApprovalsTest {
     void useNewTarget() {
         target = "prod/app" + ++count;
         voter.map(target).put("a", "1").join();
+    }
+
+    @Test
+    void shouldMarkAnApprovedFlagOff() {
+        voter.map(target).put("flags.x", "true").join();
+        useNewId();
+        revision = dev.send("PUT keys/" + home() + "/" + key() + "?because=slow+(flag+off)&expiresAfter=1h "
+                        + text("{'values':{'flags.x':'false'}}", "{}"))
+                .json()
+                .number("revision");
+
+        bob.send(approval(""), "If-Match", approve(bob, "&dryRun=true").json().text("position"))
+                .is("200");
+
+        assertThat(EndedSteps.isMarkedOff(
+                        NodeAccess.CONFAB.get().node(served.node).replica().state(), target, "flags.x"))
+                .isTrue();
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.confab.Transaction;
 import dev.confab.internal.access.ApiAccess;
 import dev.confab.internal.findings.Force;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Operation;
 import dev.confab.model.Outcome;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +46,9 @@ public interface AuthorAccess {
 
     /** Lets the transaction give the keys of that namespace this order, which may name keys that come later. */
     void arrange(Transaction transaction, String namespace, List<String> keys);
+
+    /** Adds operations to the transaction, which may be in system namespaces. */
+    void add(Transaction transaction, List<Operation> operations);
 
     /** Lets the transaction require that the namespace has the same rollout, if any, and the same schema as at that revision. */
     void ifSameRollout(Transaction transaction, String namespace, long revision);

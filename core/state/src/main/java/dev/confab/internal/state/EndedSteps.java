@@ -4,6 +4,7 @@ import dev.confab.internal.state.codec.Sha256;
 import dev.confab.internal.text.Escapes;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Limit;
+import dev.confab.model.VersionedValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The marks of the emergency steps that a file has ended. A mark is the step's revision, and for a part of it a digest of that part's key.
+ * Beside them are the marks of {@code flag off}, each of which counts while a key has the revision of its record.
  *
  * <p>They are stored as the order of a namespace below the file's, which has no keys. Voters let a writer assign that, make a commit
  * for it alone, and neither abort a rollout nor end an expiry for it. Pure.
@@ -25,6 +27,7 @@ public final class EndedSteps {
 
     private static final String SUFFIX = "/.ended-steps";
     private static final Pattern MARK = Pattern.compile("\\d{1,18}(-[0-9a-f]{16})?");
+    private static final String OFF = "off-";
     private static final int DIGEST_BYTES = 8;
 
     private EndedSteps() {}
@@ -34,12 +37,37 @@ public final class EndedSteps {
     }
 
     public static String markOf(long revision, String key) {
-        byte[] digest = Sha256.digest().digest(key.getBytes(StandardCharsets.UTF_8));
-        return revision + "-" + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
+        return revision + "-" + digestOf(key);
     }
 
     public static boolean has(State state, String namespace, String mark) {
         return state.namespace(storeOf(namespace)).value(mark) != null;
+    }
+
+    /** Whether that flag still has the revision of its {@code flag off}. */
+    public static boolean isMarkedOff(State state, String namespace, String key) {
+        Namespace store = state.namespace(storeOf(namespace));
+        VersionedValue mark = store.size() == 0 ? null : store.lookup(OFF + digestOf(key));
+        VersionedValue flag = state.namespace(namespace).lookup(key);
+        return mark != null && flag != null && mark.revision() == flag.revision();
+    }
+
+    /** Sets or removes the mark of {@code flag off}. Its text changes unless it counts, so a repeated command commits nothing. */
+    public static Operation markingOff(State state, String namespace, String key, boolean isOff) {
+        String store = storeOf(namespace);
+        String kept =
+                isMarkedOff(state, namespace, key) ? state.namespace(store).value(OFF + digestOf(key)) : null;
+        return isOff
+                ? new Operation.Put(store, OFF + digestOf(key), kept != null ? kept : markOf(state.revision()))
+                : new Operation.Remove(store, OFF + digestOf(key));
+    }
+
+    public static boolean isOffMark(Change change) {
+        return change.key().startsWith(OFF) && ownerOf(change.namespace()) != null;
+    }
+
+    private static String digestOf(String key) {
+        return HexFormat.of().formatHex(Sha256.digest().digest(key.getBytes(StandardCharsets.UTF_8)), 0, DIGEST_BYTES);
     }
 
     /** The namespace whose marks are stored in that one; null if it has none. */
@@ -50,8 +78,8 @@ public final class EndedSteps {
     }
 
     /**
-     * Adds those marks, and removes the ones whose commits have left the history and set no present value. Empty if the name of the
-     * namespace leaves no room for the suffix; its files must still be written.
+     * Adds those marks, and removes the ones whose commits have left the history and set no present value, and those of an ended
+     * {@code flag off}. Empty if the name of the namespace leaves no room for the suffix; its files must still be written.
      *
      * @throws IllegalArgumentException if one is no mark
      */
@@ -70,7 +98,13 @@ public final class EndedSteps {
                         "an ended step must be named as a plan names it, was " + Escapes.json(mark) + "; plan again");
             }
             changes.put(mark, "");
+            present.remove(revisionOf(mark));
         }
+        state.namespace(storeOf(namespace)).forEach((name, mark) -> {
+            if (name.startsWith(OFF) && !present.contains(mark.revision())) {
+                changes.put(name, null);
+            }
+        });
         long nameBytes = NameRules.utf8Bytes(namespace + SUFFIX);
         return Optional.of(new Assignment(storeOf(namespace), ImportMode.MERGE, changes))
                 .filter(any -> nameBytes <= state.settings().limits().max(Limit.NAMESPACE_NAME_BYTES));
