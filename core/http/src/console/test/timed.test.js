@@ -203,8 +203,10 @@ describe('what happens later', { timeout: 600_000 }, () => {
         assert.doesNotMatch(alice.received, /hunter2/);
 
         await cluster.api(`PUT keys/${ns}/brief?expiresAfter=1s`, 'y');
+        await cluster.api(`PUT keys/${ns}/same?expiresAfter=1h`, 'z');
+        await cluster.api(`PUT keys/${ns}/same`, 'z');
         await alice.open('browse');
-        await alice.sees('brieftemporary value ended', 'rateno longer temporary');
+        await alice.sees('brieftemporary value ended', 'rateno longer temporary', 'sameno longer temporary');
     });
 
     test('words a schedule and a duration for people', async () => {

@@ -1,4 +1,5 @@
 // The changes of the audit that are no values, in a user's words.
+import { hasMask } from '../draft.js';
 import { badge, link } from '../ui.js';
 import { keyName, value } from '../values.js';
 
@@ -35,7 +36,8 @@ export function eventParts({ what, namespace, key, before, after }, commit, reve
     const verb = after === undefined ? 'removed' : before === undefined ? 'set' : 'changed';
     switch (what) {
         case 'expiry': {
-            const isReplaced = commit.changes.some((each) => each.what === 'value' && each.namespace === namespace && each.key === key);
+            const written = commit.changes.find((each) => each.what === 'value' && each.namespace === namespace && each.key === key);
+            const isReplaced = written !== undefined && (written.before !== written.after || hasMask(written.after ?? ''));
             return [keyName(key), badge('warn', after ? 'temporary' : isReplaced ? 'temporary value ended' : 'no longer temporary')];
         }
         case 'dropped':

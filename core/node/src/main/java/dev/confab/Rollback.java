@@ -34,12 +34,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Brings namespaces, or some keys of them, back to what they were, as one new commit: all of them or none. What is in between stays
  * in the history, and both refer to each other: {@link dev.confab.history.PastCommit#rollbackTo} and {@link
- * dev.confab.history.PastCommit#rolledBackBy}. A rollback is a commit like any other, so it can be rolled back.
+ * dev.confab.history.PastCommit#rolledBackBy}. A rollback is a commit like any other, so it can be rolled back. A temporary value that has
+ * been running since the target keeps its expiry.
  *
  * <p>Under a {@linkplain Sealing sealed} prefix past ciphertext comes back as it is, unchecked by rules, and past plaintext is encrypted.
  * Values of an earlier key are encrypted again; without that private key the rollback fails with a {@link dev.confab.sealing.SealedException}.
@@ -79,7 +81,8 @@ public final class Rollback {
     }
 
     /**
-     * Rolls back those keys of that namespace only, with their places in its order; those that did not exist then are removed.
+     * Rolls back those keys of that namespace only, with their places in its order; those that did not exist then are removed. A key that
+     * has got another spelling gets its earlier one back.
      *
      * @throws IllegalArgumentException where there are none, or the namespace is rolled back as a whole already
      */
@@ -194,8 +197,10 @@ public final class Rollback {
         for (RollbackPart part : all) {
             PastView then = part.then();
             SortedMap<String, String> now = part.only(present.namespace(then.name()));
-            Comparison values = new WriteDifferences(present, then.name(), encryption)
-                    .ofRestored(then.toString(), now, part.pastValues());
+            SortedMap<String, String> restored = part.pastValues();
+            Stream.of(now, restored).forEach(side -> side.keySet().removeAll(part.stillTemporary()));
+            Comparison values =
+                    new WriteDifferences(present, then.name(), encryption).ofRestored(then.toString(), now, restored);
             Comparison effects = rehearsed.getOrDefault(then.name(), values);
             differences.add(Comparisons.withEffects(values, effects.moves(), effects.expiries()));
         }
@@ -216,13 +221,13 @@ public final class Rollback {
         Map<String, Long> target = target();
         List<RollbackPart> read = readParts(target);
         Rollback asked = copy();
-        // Without ifRevision, a conflict means that another node has changed the order since the sync.
+        // Without ifRevision, a conflict means that another node has changed what was read since the sync.
         return context.commitInTurn(
                 command(read),
                 turn -> turn.sync()
                         .thenCompose(done -> turn.repeat(
-                                "the order of the keys",
-                                attempt -> turn.readPast(() -> asked.draft(target, read))
+                                "a namespace or its order",
+                                attempt -> turn.readPast(() -> asked.draft(target, read, attempt))
                                         .thenCompose(draft -> asked.write(draft, turn)),
                                 conflict -> asked.unchangedSince < 0)));
     }
@@ -241,10 +246,23 @@ public final class Rollback {
     }
 
     /** Reads the past again only if the target has moved. */
-    private Draft draft(Map<String, Long> earlierTarget, List<RollbackPart> read) {
+    private Draft draft(Map<String, Long> earlierTarget, List<RollbackPart> read, int attempt) {
         Map<String, Long> target = target();
-        List<RollbackPart> all = target.equals(earlierTarget) ? read : readParts(target);
-        return new Draft(command(all), warnings(all));
+        List<RollbackPart> all = target.equals(earlierTarget)
+                ? read.stream().map(each -> part(each.then())).toList()
+                : readParts(target);
+        Command.Assign command = command(all);
+        List<Condition> conditions = new ArrayList<>(command.conditions());
+        for (RollbackPart part : all) {
+            // It names the keys that it removes. A busy namespace must take it all the same, and then keeps a key that
+            // is added meanwhile.
+            if (attempt <= NamespaceImport.CONDITIONAL_LOOKS_MAX
+                    && !part.stillTemporary().isEmpty()) {
+                conditions.add(new Condition.Unchanged(
+                        part.then().name(), part.present().revision()));
+            }
+        }
+        return new Draft(new Command.Assign(conditions, command.assignments()), warnings(all));
     }
 
     /** The caller may go on changing this one. */
@@ -314,8 +332,8 @@ public final class Rollback {
 
     /** The order is written whole, so it must still be the one that this node has. */
     private void addPlaces(RollbackPart part, List<Condition> conditions, List<Assignment> assignments) {
-        State present = node.replica().state();
-        part.order(present).ifPresent(order -> {
+        State present = part.present();
+        part.order().ifPresent(order -> {
             assignments.add(order);
             long seen = unchangedSince < 0 ? present.revision() : Math.min(unchangedSince, present.revision());
             conditions.add(new Condition.Unchanged(order.namespace(), seen));
@@ -323,9 +341,7 @@ public final class Rollback {
     }
 
     private List<String> warnings(List<RollbackPart> all) {
-        return all.stream()
-                .flatMap(part -> part.warning(node.replica().state()).stream())
-                .toList();
+        return all.stream().flatMap(part -> part.warning().stream()).toList();
     }
 
     private static Outcome warned(Outcome outcome, List<String> warnings) {
@@ -373,6 +389,11 @@ public final class Rollback {
     private RollbackPart part(PastView then) {
         Set<String> keys = parts.getOrDefault(then.name(), Set.of());
         boolean isOnlyPlaced = !parts.containsKey(then.name()) && places.containsKey(then.name());
-        return new RollbackPart(then, keys.isEmpty() && !isOnlyPlaced ? null : keys, places.get(then.name()));
+        return new RollbackPart(
+                        node.replica().state(),
+                        then,
+                        keys.isEmpty() && !isOnlyPlaced ? null : keys,
+                        places.get(then.name()))
+                .withSpellings();
     }
 }

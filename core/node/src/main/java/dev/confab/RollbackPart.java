@@ -1,10 +1,12 @@
 package dev.confab;
 
 import dev.confab.history.PastView;
+import dev.confab.internal.checks.Encryption;
 import dev.confab.internal.history.NamespaceContent;
 import dev.confab.internal.history.PastViewAccess;
 import dev.confab.internal.history.RollbackNote;
 import dev.confab.internal.state.Assignment;
+import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.KeyMoves;
 import dev.confab.internal.state.KeyOrder;
 import dev.confab.internal.state.ListKeys;
@@ -12,6 +14,7 @@ import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.OrderRecords;
 import dev.confab.internal.state.OrderWrites;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.text.NameList;
 import dev.confab.model.ImportMode;
 import java.util.HashSet;
@@ -27,13 +30,51 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link Rollback} does to one namespace. Immutable.
+ * What a {@link Rollback} does to one namespace in that state. Immutable.
  *
  * @param keys those that get their values back; null for the whole namespace
  * @param places the present keys that get their places back; null for those that get their values back
  */
 record RollbackPart(
-        PastView then, @Nullable Set<String> keys, @Nullable Set<String> places) {
+        State present,
+        PastView then,
+        @Nullable Set<String> keys,
+        @Nullable Set<String> places) {
+
+    /** A key that the namespace has both now and then stands for itself, so {@code MW} leaves {@code mW}; any other for all its spellings. */
+    RollbackPart withSpellings() {
+        if (keys == null) {
+            return this;
+        }
+        List<Namespace> sides = List.of(past().values(), present.namespace(then.name()));
+        Set<String> all = new HashSet<>(keys);
+        for (String key : keys) {
+            if (sides.stream().anyMatch(side -> side.value(key) == null)) {
+                sides.stream()
+                        .flatMap(side -> side.spellings(KeyGroups.uniform(key)).stream())
+                        .filter(other -> KeyGroups.haveSameNumbers(key, other))
+                        .forEach(all::add);
+            }
+        }
+        return new RollbackPart(present, then, all, places);
+    }
+
+    /** The selected keys whose temporary values have been running since the target or before. */
+    Set<String> stillTemporary() {
+        Set<String> running = new HashSet<>();
+        Predicate<String> isSelected = selector();
+        present.namespace(SystemNamespaces.expiry(then.name())).forEach((key, expiry) -> {
+            if (expiry.revision() <= then.revision() && isSelected.test(key) && !differs(key)) {
+                running.add(key);
+            }
+        });
+        return running;
+    }
+
+    private boolean differs(String key) {
+        return !Objects.equals(
+                past().values().value(key), present.namespace(then.name()).value(key));
+    }
 
     boolean isWhole() {
         return keys == null;
@@ -65,7 +106,16 @@ record RollbackPart(
         if (keys != null) {
             keys.forEach(key -> values.putIfAbsent(key, null));
         }
-        return new Assignment(then.name(), isWhole() ? ImportMode.REPLACE : ImportMode.MERGE, values);
+        Set<String> left = stillTemporary();
+        if (!left.isEmpty()) {
+            // Voters end the expiry of each key that is covered, so this names the others one by one.
+            Stream.of(then.name(), SystemNamespaces.expiry(then.name()), SystemNamespaces.candidates(then.name()))
+                    .flatMap(place -> present.namespace(place).keys().stream())
+                    .filter(selector())
+                    .forEach(key -> values.putIfAbsent(key, null));
+            values.keySet().removeIf(key -> left.contains(key) || ListKeys.listOfWhole(key) != null);
+        }
+        return new Assignment(then.name(), isWhole() && left.isEmpty() ? ImportMode.REPLACE : ImportMode.MERGE, values);
     }
 
     /** In a note, 0 keys mean the whole namespace. */
@@ -74,7 +124,7 @@ record RollbackPart(
     }
 
     /** Returns the order that restores the places of the selected keys; empty if they get these places anyway. */
-    Optional<Assignment> order(State present) {
+    Optional<Assignment> order() {
         if (OrderRecords.of(present, then.name()).revision() <= then.revision()) {
             return Optional.empty(); // the same order gives each key the same place, also one that comes back
         }
@@ -99,13 +149,13 @@ record RollbackPart(
     }
 
     /** No command can bring an expiry back. */
-    Optional<String> warning(State present) {
-        NamespaceContent past = past();
-        Namespace now = present.namespace(then.name());
-        List<String> temporary = Stream.ofNullable(past.expiries())
+    Optional<String> warning() {
+        Set<String> left = stillTemporary();
+        List<String> temporary = Stream.ofNullable(past().expiries())
                 .flatMap(expiries -> expiries.keys().stream())
                 .filter(selector())
-                .filter(key -> !Objects.equals(past.values().value(key), now.value(key)))
+                .filter(key -> !left.contains(key))
+                .filter(key -> differs(key) || Encryption.isTemporary(present, then.name(), key))
                 .toList();
         return temporary.isEmpty()
                 ? Optional.empty()
