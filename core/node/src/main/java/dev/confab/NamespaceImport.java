@@ -3,7 +3,6 @@ package dev.confab;
 import dev.confab.format.ConfigFormatException;
 import dev.confab.history.Comparison;
 import dev.confab.internal.checks.Encryption;
-import dev.confab.internal.emergency.StepSearch;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
@@ -21,10 +20,13 @@ import dev.confab.model.Finding;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -33,7 +35,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Values that are written into a namespace together. What a merge removes and what an emergency step keeps depend on what is there, so this
+ * Values that are written into a namespace together. What a merge removes and what the guard leaves alone depend on what is there, so this
  * node reads it first; if the namespace has changed before the write is decided, it tries again. Immutable.
  *
  * @param values in the order of their file; a sorted map if they have none
@@ -74,11 +76,12 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
         Encryption encryption = node.writes().encryption();
         State present = node.replica().state();
         GuardedFile file = guard(present, context);
+        Set<String> before = new HashSet<>(state.namespace(namespace).keys());
+        Map<String, String> written = new HashMap<>(file.values());
+        before.removeAll(file.left());
+        written.keySet().removeAll(file.left());
         Difference difference = Difference.between(
-                state.namespace(namespace).keys(),
-                file.values(),
-                mode,
-                (key, value) -> encryption.isStored(state, namespace, key, value));
+                before, written, mode, (key, value) -> encryption.isStored(state, namespace, key, value));
         Comparison rehearsed = dryRun(present, file, context).differences().get(namespace);
         return rehearsed == null ? difference : difference.withEffects(rehearsed.moves(), rehearsed.expiries());
     }
@@ -116,9 +119,10 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
     }
 
     private Command.Assign command(State state, GuardedFile file, int looks) {
+        int counted = file.left().isEmpty() ? looks : 1; // what is left fits only this state
         Command.Assign ofValues = mode == ImportMode.REPLACE
-                ? replace(state.namespace(namespace), file, looks)
-                : merge(namespace, state.namespace(namespace), file.values(), looks);
+                ? replace(state.namespace(namespace), file, counted)
+                : merge(namespace, state.namespace(namespace), file.values(), counted);
         Assignment assignment = ofValues.assignments().get(0);
         boolean mayRace = mode == ImportMode.MERGE && ofValues.conditions().isEmpty();
         List<Condition> conditions = new ArrayList<>(ofValues.conditions());
@@ -133,7 +137,7 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
 
     /** The condition keeps it from undoing a step that this node has not heard of. */
     private Command.Assign replace(Namespace present, GuardedFile file, int looks) {
-        boolean isConditional = looks <= CONDITIONAL_LOOKS_MAX || !file.left().isEmpty();
+        boolean isConditional = looks <= CONDITIONAL_LOOKS_MAX;
         return new Command.Assign(
                 isConditional ? List.of(new Condition.Unchanged(namespace, present.revision())) : List.of(),
                 Command.Assign.of(namespace, mode, file.values()).assignments());
@@ -182,7 +186,7 @@ record NamespaceImport(Node node, String namespace, ImportMode mode, Map<String,
     private CompletableFuture<Outcome> write(
             Turn turn, WriteContext context, BiFunction<State, GuardedFile, Command> command) {
         State seen = node.replica().state();
-        if (isRemoval() || !StepSearch.mayFind(seen, namespace)) {
+        if (isRemoval() || !NodeGuard.mayChange(seen, namespace)) {
             return turn.write(command.apply(seen, GuardedFile.asItIs(values)));
         }
         return turn.sync().thenCompose(synced -> {

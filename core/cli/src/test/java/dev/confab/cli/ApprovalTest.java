@@ -112,13 +112,15 @@ final class ApprovalTest {
     }
 
     @Test
-    void shouldSayThatATemporaryValueBecomesPermanent() throws IOException {
+    void shouldSayThatATemporaryValueStays() throws IOException {
         ConfigMap map = filled("approval/temporary");
         map.put("a", "2", Duration.ofHours(1)).join();
 
         Ended ended = shop.run("import", map.name(), file());
 
-        assertThat(ended.err()).startsWith("warning: a has a temporary value").hasLineCount(1);
+        assertThat(ended.err())
+                .startsWith("warning: the temporary value of a in approval/temporary stays")
+                .hasLineCount(1);
     }
 
     @Test

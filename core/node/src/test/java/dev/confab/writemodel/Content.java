@@ -36,6 +36,9 @@ final class Content {
     /** By key, the revision that wrote its temporary value. */
     final Map<String, Long> temporary = new HashMap<>();
 
+    /** By key, what the expiry of its temporary value restores. */
+    private final Map<String, Optional<String>> beneath = new HashMap<>();
+
     /** The revisions that scheduled a change. */
     final Set<Long> scheduled = new HashSet<>();
 
@@ -80,6 +83,7 @@ final class Content {
         copy.labels.putAll(labels);
         copy.ruledKeys.addAll(ruledKeys);
         copy.temporary.putAll(temporary);
+        copy.beneath.putAll(beneath);
         copy.scheduled.addAll(scheduled);
         copy.rollouts.putAll(rollouts);
         copy.lastVersions.putAll(lastVersions);
@@ -115,11 +119,20 @@ final class Content {
         return store(key, text, isSealed ? revision : 0).and(check(key, text));
     }
 
+    Ending putTemporary(String key, String text) {
+        if (!temporary.containsKey(key)) {
+            beneath.put(key, Optional.ofNullable(texts().get(key)));
+        }
+        Ending ending = put(key, text);
+        temporary.put(key, revision);
+        return ending;
+    }
+
     Ending remove(String key) {
         return values.remove(key) == null ? abortRolloutOf(key) : changed(key);
     }
 
-    /** As an import does: leaves a value that is equal, unless it is temporary. */
+    /** Leaves a value that is equal, unless it is temporary. */
     Ending assign(String key, String text) {
         if (!has(key, text)) {
             return put(key, text);
@@ -141,6 +154,15 @@ final class Content {
         return ending;
     }
 
+    /** Leaves a temporary value if the file has it, or the one beneath it. */
+    Ending importFile(Map<String, String> file, Predicate<String> isCovered) {
+        Set<String> left = new HashSet<>(temporary.keySet());
+        left.removeIf(key -> !has(key, file.get(key)) && !beneath.get(key).equals(Optional.ofNullable(file.get(key))));
+        Map<String, String> written = new TreeMap<>(file);
+        written.keySet().removeAll(left);
+        return assign(written, isCovered.and(key -> !left.contains(key)));
+    }
+
     Ending importInOrder(Map<String, String> texts) {
         return assign(texts, key -> false).and(arrange(List.copyOf(texts.keySet())));
     }
@@ -150,6 +172,9 @@ final class Content {
         Ending ending = arrange(past.order);
         for (String key : allKeys(past).filter(isCovered).toList()) {
             Value then = past.values.get(key);
+            if (temporary.containsKey(key) && temporary.get(key).equals(past.temporary.get(key))) {
+                continue;
+            }
             if (then == null) {
                 ending = ending.and(remove(key));
             } else if (has(key, then.text())

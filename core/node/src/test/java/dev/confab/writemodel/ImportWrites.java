@@ -54,6 +54,7 @@ final class ImportWrites {
 
     private static Ending assign(Context context, Map<String, String> values, ImportMode mode) {
         boolean hasList = values.keySet().stream().anyMatch(ListWrites::isInList);
-        return context.now().assign(values, key -> mode == ImportMode.REPLACE || (hasList && ListWrites.isInList(key)));
+        return context.now()
+                .importFile(values, key -> mode == ImportMode.REPLACE || (hasList && ListWrites.isInList(key)));
     }
 }

@@ -68,11 +68,9 @@ final class ValueWrites {
     static Write putTemporary(Draw draw) {
         String key = draw.key();
         String text = draw.text();
-        return new Write(by -> by.map(draw.namespace).put(key, text, LATER), context -> {
-            Ending ending = context.now().put(key, text);
-            context.now().temporary.put(key, context.now().revision);
-            return ending;
-        });
+        return new Write(
+                by -> by.map(draw.namespace).put(key, text, LATER),
+                context -> context.now().putTemporary(key, text));
     }
 
     static Write schedule(Draw draw) {

@@ -7,8 +7,10 @@ import dev.confab.cli.rollout.RolloutNotices;
 import dev.confab.internal.api.message.NodeMessages.HeadView;
 import dev.confab.internal.api.message.PlanMessages.StepsBody;
 import dev.confab.internal.api.message.Problem;
+import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
 import dev.confab.internal.api.message.WriteMessages.PatchBody;
+import dev.confab.internal.emergency.FileGuard;
 import dev.confab.internal.emergency.OpenSteps;
 import dev.confab.internal.emergency.StepGuard;
 import dev.confab.internal.findings.Code;
@@ -26,12 +28,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The write of {@code import --keep-types} and {@code --keep-comments}: values and rules as one commit. The API's import takes no rules, so this is a patch, which
- * must name the keys to remove and respect emergency steps itself. It is valid only while the namespace and its schema stay as they were read. Used once.
+ * must name the keys to remove and respect emergency steps and temporary values itself. It is valid only while the namespace and its schema stay as they were read. Used once.
  */
 public final class ImportWithRules {
 
@@ -66,13 +69,15 @@ public final class ImportWithRules {
             Force force) {
         this.cluster = cluster;
         this.namespace = namespace;
-        this.types = file.types();
         this.kept = kept;
         this.isReplacing = isReplacing;
         this.head = cluster.head(); // first, so that the condition covers all that is read
         this.stored = cluster.valuesInOrder(namespace);
         this.guarded = guard(file.values(), force);
         this.values = guarded.values();
+        this.types = file.types().stream()
+                .filter(value -> !guarded.left().contains(value.key()))
+                .toList();
         this.replacedKeys = isReplacing ? stored.keySet() : KeyGroups.replaced(values.keySet(), stored.keySet());
         this.before = LayerSchemas.read(cluster, namespace);
         this.typed = kept.contains(Kept.TYPES) ? TypeRules.choose(before, types, keysAfter()) : before;
@@ -88,24 +93,32 @@ public final class ImportWithRules {
                 .getOrDefault(namespace, OpenSteps.NONE);
     }
 
+    /** What the expiries of that namespace restore, by key. */
+    public static Map<String, Optional<String>> beneath(ClusterClient cluster, String namespace) {
+        return cluster.temporaryValues()
+                .filter(value -> value.namespaces().contains(namespace))
+                .collect(Collectors.toMap(value -> value.key().orElseThrow(), PendingView::restores));
+    }
+
     private GuardedFile guard(Map<String, String> file, Force force) {
         OpenSteps open = openSteps(cluster, namespace);
-        if (open.isEmpty()) {
+        Map<String, Optional<String>> beneath = beneath(cluster, namespace);
+        if (open.isEmpty() && beneath.isEmpty()) {
             return GuardedFile.asItIs(file);
         }
         StepGuard.Write write = new StepGuard.Write(
                 namespace, stored, file, isReplacing, cluster.sealing(namespace).encryption());
-        return StepGuard.guard(write, open, force.covers(Code.EMERGENCY_STEP));
+        return new FileGuard(write, beneath).guard(open, force.covers(Code.EMERGENCY_STEP));
     }
 
     private boolean changesStoredValue(String key) {
-        String old = stored.get(key);
+        String old = guarded.left().contains(key) ? null : stored.get(key);
         return old != null && (values.containsKey(key) ? !old.equals(values.get(key)) : replacedKeys.contains(key));
     }
 
     private Set<String> keysAfter() {
         Set<String> keys = new HashSet<>(stored.keySet());
-        keys.removeAll(replacedKeys);
+        keys.removeIf(key -> replacedKeys.contains(key) && !guarded.left().contains(key));
         keys.addAll(values.keySet());
         return keys;
     }

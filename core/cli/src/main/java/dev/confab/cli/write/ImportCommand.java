@@ -96,7 +96,6 @@ public final class ImportCommand extends NamespaceWriteCommand {
     private Report importFile(ClusterClient cluster, ImportedFile imported, FileRefusals ofFile) {
         Map<String, String> values = imported.values();
         SealedOption.warnOfSealedTexts(cluster, namespace, values);
-        warnOfTemporaryValues(cluster, values);
         Map<String, ?> dropped = isKeepingComments ? Map.of() : warnOfLostComments(cluster, imported);
         if (isKeepingTypes || isKeepingComments || mustCompareSealedValues(cluster)) {
             return importWithRules(cluster, imported, ofFile).with("", dropped);
@@ -105,11 +104,12 @@ public final class ImportCommand extends NamespaceWriteCommand {
         return importValues(cluster, values, ofFile).with("", dropped);
     }
 
-    /** Sealing gives a new text each time, so the node could not recognize a value that a step took away. */
+    /** Sealing gives a new text each time, so the node could not recognize a value that a step took away or an expiry restores. */
     private boolean mustCompareSealedValues(ClusterClient cluster) {
         return cluster.member().isEmpty()
                 && cluster.sealKey(namespace).isPresent()
-                && !ImportWithRules.openSteps(cluster, namespace).steps().isEmpty();
+                && !(ImportWithRules.openSteps(cluster, namespace).steps().isEmpty()
+                        && ImportWithRules.beneath(cluster, namespace).isEmpty());
     }
 
     private void requireNoSeal(ClusterClient cluster) {
@@ -262,15 +262,5 @@ public final class ImportCommand extends NamespaceWriteCommand {
                     file + " has no key" + (profiles.isEmpty() ? "" : " for " + profiles) + "; nothing was written");
         }
         return imported;
-    }
-
-    /** No difference shows it if the file has the temporary value itself. */
-    private void warnOfTemporaryValues(ClusterClient cluster, Map<String, String> values) {
-        cluster.temporaryValues()
-                .filter(value -> value.namespaces().contains(namespace))
-                .flatMap(value -> value.key().stream())
-                .filter(values::containsKey)
-                .forEach(key ->
-                        program().warn(key + " has a temporary value; the import makes the file's value permanent"));
     }
 }

@@ -29,7 +29,9 @@ final class Imports {
         ImportMode mode = call.query().route().isReplacing() ? ImportMode.REPLACE : ImportMode.MERGE;
         String namespace = call.query().part("namespace");
         Map<String, String> values = call.body(ImportBody.class).values();
-        Write write = new Write(call).requireWrite(namespace, values.keySet());
+        Write write = new Write(call);
+        // The differences of a dry run show which temporary values it ends.
+        write.requireWrite(namespace, write.isDryRun() ? List.of() : values.keySet());
         Optional<Long> revision = Conditions.of(call).revisionOf(namespace);
         revision.ifPresent(seen -> write.requireUnchanged(List.of(namespace), seen));
         ConfigMap map = call.author().map(namespace);

@@ -205,7 +205,10 @@ final class Write {
         keysByNamespace.forEach((name, keys) -> {
             if (call.state().namespace(SystemNamespaces.expiry(name)).size() > 0) {
                 Set<String> all = new HashSet<>(keys);
-                Optional.ofNullable(differences.get(name)).ifPresent(changed -> all.addAll(changed.keys()));
+                Optional.ofNullable(differences.get(name)).ifPresent(changed -> {
+                    all.addAll(changed.keys());
+                    changed.expiries().forEach(expiry -> all.add(expiry.key()));
+                });
                 written.put(name, all);
             }
         });

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What may be written of a file without undoing an emergency step. Immutable.
+ * What may be written of a file without undoing an emergency step or a temporary value. Immutable.
  *
- * @param values in place of the file's. If it replaces the namespace, they have the present values of the keys that are left
+ * @param values in place of the file's. Keys that are left count only for the order
  * @param left the keys that must not be touched
  * @param ends the {@link EndedSteps} to store with the write
  * @param refusals unless it is empty, nothing may be written
@@ -34,13 +34,11 @@ public record GuardedFile(
     public List<Assignment> assignments(State state, Assignment ofValues) {
         List<Assignment> all = new ArrayList<>(OrderWrites.with(state, ofValues, OrderWrites.keysOf(values)));
         String namespace = ofValues.namespace();
-        if (ofValues.mode() == ImportMode.REPLACE && !left.isEmpty()) {
-            all.set(
-                    0,
-                    new Assignment(
-                            namespace,
-                            ImportMode.MERGE,
-                            replacing(state.namespace(namespace).keys())));
+        if (!left.isEmpty()) {
+            Set<String> named = ofValues.mode() == ImportMode.REPLACE
+                    ? state.namespace(namespace).keys()
+                    : ofValues.values().keySet();
+            all.set(0, new Assignment(namespace, ImportMode.MERGE, replacing(named)));
         }
         if (!ends.isEmpty()) {
             EndedSteps.adding(state, namespace, ends).ifPresent(all::add);

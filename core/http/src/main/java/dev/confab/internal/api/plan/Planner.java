@@ -13,6 +13,8 @@ import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
 import dev.confab.internal.directory.SchemaFile;
 import dev.confab.internal.state.GuardedFile;
+import dev.confab.internal.state.PendingKeys;
+import dev.confab.internal.state.PendingKeys.Fate;
 import dev.confab.internal.text.NameList;
 import dev.confab.schema.Rule;
 import java.util.ArrayList;
@@ -222,7 +224,7 @@ public final class Planner {
                 .toList();
     }
 
-    /** A temporary value stays if the file agrees with what will return. A list is temporary if one of its items is. */
+    /** A temporary value stays if the file agrees with what will return. */
     private void consider(PendingView pending) {
         if (pending.namespaces().stream().noneMatch(this::isInCharge)) {
             return;
@@ -235,11 +237,12 @@ public final class Planner {
         String namespace = pending.namespace().orElseThrow();
         String key = pending.key().get();
         String temporary = pending.id() + " has a temporary value of " + pending.author() + " until " + pending.due();
-        if (pendingKeys(namespace).matchesFileAfter(key, in(restored, namespace))) {
+        Fate fate = pendingKeys(namespace).fateOf(key, in(restored, namespace));
+        if (fate == Fate.RETURNS_TO_FILE) {
             pendingKeys(namespace).withItsList(key).forEach(newValues(namespace)::remove);
             leftTemporary.add(pending.id());
             warnings.add(temporary + ", which stays; the files match the value that will be restored");
-        } else if (isWritten(namespace, key)) {
+        } else if (fate == Fate.REPLACED) {
             newValues(namespace).put(key, wanted(namespace).get(key));
             warnings.add(temporary + ", which this plan replaces");
         } else {
