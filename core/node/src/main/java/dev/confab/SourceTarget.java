@@ -4,6 +4,7 @@ import dev.confab.history.HistoryUnavailableException;
 import dev.confab.internal.findings.Force;
 import dev.confab.internal.node.Node;
 import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.source.FilePublisher;
 import dev.confab.internal.source.PublicationTarget;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.GuardedFile;
@@ -15,6 +16,7 @@ import dev.confab.model.Outcome;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,16 @@ record SourceTarget(Node self, Duration deadline) implements PublicationTarget {
     @Override
     public CompletableFuture<Outcome> sync() {
         return self.syncs().ofReplica(deadline).thenApply(Outcome.Unchanged::new);
+    }
+
+    @Override
+    public CompletableFuture<Optional<String>> askAllClosed(String source, String content, String publisher) {
+        return self.surveys().sources().ask(source, content, publisher);
+    }
+
+    @Override
+    public void answerFor(FilePublisher source) {
+        self.surveys().sources().add(source);
     }
 
     @Override

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Several nodes may follow copies of the same files, and do publish once: what was published last stands in the store beside
  * the values, and who comes second finds it there. A node whose files were published before and replaced since is behind, and
  * publishes nothing, unless its files were what is published and were changed to that. So nodes that disagree come to rest, on
- * what was published last, and those whose files differ report it.
+ * what was published last, and those whose files differ report it. A deployment that is rolled back is the exception: a node that started after
+ * the later publication publishes its earlier files once all nodes with the later ones have closed in order. Those win again if they return.
  *
  * <p>What somebody changes by hand stays until the file changes, or {@link #publishNow}. What a change of the files does not
  * touch is not written.
@@ -67,6 +68,7 @@ public final class FileSource implements AutoCloseable {
 
     private static FileSource start(FileSourceOptions options, PublicationTarget target) {
         FileSource source = new FileSource(options, target);
+        target.answerFor(source.filePublisher);
         source.serialExecutor.pace(source::stepIfDue);
         return source;
     }

@@ -143,7 +143,8 @@ public final class FileSourceOptions {
 
         /**
          * Sets how long this node's files may differ from what is published before that is a problem; 2 minutes by default, at most
-         * a day. While a change is brought to the machines one after the other, they differ.
+         * a day. While a change is brought to the machines one after the other, they differ. A deployment that is rolled back
+         * waits as long before it gets its earlier files back.
          */
         public Builder patience(Duration pause) {
             patience = between("patience", Duration.ZERO, pause);

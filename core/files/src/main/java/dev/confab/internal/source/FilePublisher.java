@@ -45,6 +45,9 @@ public final class FilePublisher {
     /** After so many lost conditions in a row the source waits before it tries again. */
     static final int CONFLICTS_MAX = 3;
 
+    /** The pause between two questions to all nodes is a tenth of the time for which the files have differed, and at most this. */
+    private static final long ASK_PAUSE_MOST_NANOS = TimeUnit.SECONDS.toNanos(60);
+
     private static final Log log = Log.of(FilePublisher.class);
 
     private final SourceOptions options;
@@ -74,9 +77,18 @@ public final class FilePublisher {
     private long backoffNanos = BACKOFF_LEAST_NANOS;
 
     /** The id of the files at rest, where they make sense, and since when something else is published. */
-    private @Nullable String id;
+    private volatile @Nullable String id;
 
     private @Nullable Long differsSinceNanos;
+
+    /** The revision of the record when this source first saw the cluster. It takes over from no later publication. */
+    private long startRevision = -1;
+
+    /** The question whether the nodes with the published files have closed. Each answer is used once. */
+    private @Nullable CompletableFuture<Optional<String>> allClosed;
+
+    private long askedNanos;
+    private boolean mayTakeOver;
 
     /** What this node had when it last agreed with the cluster, or saw that it is behind. */
     private @Nullable String concluded;
@@ -162,6 +174,12 @@ public final class FilePublisher {
         return status;
     }
 
+    /** Whether it follows that source, and its files are that content or not known. Thread-safe. */
+    public boolean mayHave(String source, String content) {
+        String own = id;
+        return !isClosed && options.name().equals(source) && (own == null || own.equals(content));
+    }
+
     /** Hands out nothing from now on. Thread-safe. */
     public void close() {
         isClosed = true;
@@ -224,6 +242,9 @@ public final class FilePublisher {
     }
 
     private void act(long nowNanos) throws SourceException {
+        if (startRevision < 0 && target.isReady()) {
+            startRevision = recordIn(target.state()).revision();
+        }
         SortedMap<String, String> files = fileDebouncer.settled();
         if (files == null || failing != null || fileDebouncer.isPending() || underWay != null || !target.isReady()) {
             return;
@@ -234,7 +255,8 @@ public final class FilePublisher {
         isBreaking &= target.state().revision() == plannedRevision;
         if (!isOpen) {
             compare(nowNanos);
-        } else if (!isBreaking && (notBeforeNanos == null || nowNanos - notBeforeNanos >= 0)) {
+        }
+        if (isOpen && !isBreaking && (notBeforeNanos == null || nowNanos - notBeforeNanos >= 0)) {
             if (inDoubt == null) {
                 decide(files, nowNanos);
             } else {
@@ -251,17 +273,20 @@ public final class FilePublisher {
         // One state for the verdict and the condition, or a commit between them would be missed.
         State state = target.state();
         plannedRevision = state.revision();
-        PublicationRecord publicationRecord =
-                PublicationRecord.of(state.namespace(SystemNamespaces.source(options.name())));
+        PublicationRecord publicationRecord = recordIn(state);
         PublicationRecord.Verdict verdict = publicationRecord.verdict(id, concluded, target.node());
         sealingProblem = verdict == PublicationRecord.Verdict.WAS_REPLACED ? null : plan.sealingProblem(disk);
-        if (!isForced && verdict != PublicationRecord.Verdict.IS_NEWS) {
+        boolean isTakeover = mayTakeOver
+                && verdict == PublicationRecord.Verdict.WAS_REPLACED
+                && publicationRecord.revision() == startRevision;
+        mayTakeOver = false;
+        if (!isForced && !isTakeover && verdict != PublicationRecord.Verdict.IS_NEWS) {
             conclude(id, files.keySet());
             compare(nowNanos);
             return;
         }
         try {
-            plan.publication(state, conflicts >= CONFLICTS_MAX, isForced, followed, git(), disk)
+            plan.publication(state, conflicts >= CONFLICTS_MAX, isForced, isTakeover, followed, git(), disk)
                     .ifPresent(this::write);
         } catch (BreakingWriteException | NoQuorumException e) {
             isBreaking = e instanceof BreakingWriteException;
@@ -336,6 +361,10 @@ public final class FilePublisher {
             concluded = doubted.id();
             followed = Set.copyOf(doubted.files().keySet());
         }
+    }
+
+    private PublicationRecord recordIn(State state) {
+        return PublicationRecord.of(state.namespace(SystemNamespaces.source(options.name())));
     }
 
     private String publishedId() {
@@ -431,7 +460,6 @@ public final class FilePublisher {
         if (id == null) {
             return;
         }
-        Optional<Kind> problem = reports.current().map(SourceProblem::kind);
         if (publishedId().equals(id)) {
             differsSinceNanos = null;
             concluded = id;
@@ -440,19 +468,52 @@ public final class FilePublisher {
         }
         if (differsSinceNanos == null) {
             differsSinceNanos = nowNanos;
+            askedNanos = nowNanos;
         }
-        if (problem.isEmpty()
-                && nowNanos - differsSinceNanos >= timing.patience().toNanos()) {
-            reports.report(
-                    Kind.OTHER_CONTENT,
-                    "the files of this node must be what is published, were published once and replaced since; find out"
-                            + " which node is behind, and change its files, or call publishNow() where they are right");
+        if (reports.current().map(SourceProblem::kind).orElse(Kind.OTHER_CONTENT) != Kind.OTHER_CONTENT) {
+            return;
+        }
+        PublicationRecord published = recordIn(target.state());
+        if (published.displaced().equals(id)) { // this node came too late for the question of the one that took over
+            isOpen = true;
+        } else if (nowNanos - differsSinceNanos >= timing.patience().toNanos()) {
+            if (published.revision() == startRevision && published.replaced().contains(id)) {
+                awaitAllClosed(published, nowNanos - differsSinceNanos, nowNanos);
+            } else {
+                reportBehind("this node saw that change");
+            }
         }
     }
 
+    /** A node that starts with earlier files is behind, or its deployment was rolled back. Only the end of the later nodes tells which. */
+    private void awaitAllClosed(PublicationRecord published, long differsNanos, long nowNanos) {
+        long pauseNanos = Math.max(BACKOFF_LEAST_NANOS, Math.min(differsNanos / 10, ASK_PAUSE_MOST_NANOS));
+        if (allClosed == null && nowNanos - askedNanos >= pauseNanos) {
+            askedNanos = nowNanos;
+            allClosed = target.askAllClosed(options.name(), published.content(), published.node());
+            allClosed.thenRun(wake); // the answer holds only until a node starts
+        }
+        if (allClosed != null && allClosed.isDone()) {
+            Optional<String> doubt = allClosed
+                    .exceptionally(failure -> Optional.of("the other nodes could not be asked"))
+                    .join();
+            allClosed = null;
+            doubt.ifPresent(this::reportBehind);
+            mayTakeOver = doubt.isEmpty();
+            isOpen = mayTakeOver;
+        }
+    }
+
+    private void reportBehind(String why) {
+        reports.report(
+                Kind.OTHER_CONTENT,
+                "the files of this node were published once and replaced since, and are not published now because "
+                        + why
+                        + "; find out which node is behind, and change its files, or call publishNow() where they are right");
+    }
+
     private SourceStatus statusNow() {
-        PublicationRecord publicationRecord =
-                PublicationRecord.of(target.state().namespace(SystemNamespaces.source(options.name())));
+        PublicationRecord publicationRecord = recordIn(target.state());
         SortedMap<String, String> files = fileDebouncer.settled();
         return new SourceStatus(
                 options.name(),

@@ -66,6 +66,7 @@ final class PublicationPlan {
      *
      * @param isBusy whether the last attempts met conflicts. A file that needs no condition then gets none
      * @param isForced write all files, also those that did not change since they were published
+     * @param isTakeover whether these are the earlier files of a deployment that was rolled back
      * @param followed names of files that this node had before
      * @return absent where a file changes just now
      * @throws BreakingWriteException if a file would undo part of an emergency step
@@ -74,6 +75,7 @@ final class PublicationPlan {
             State state,
             boolean isBusy,
             boolean isForced,
+            boolean isTakeover,
             Set<String> followed,
             Optional<String> git,
             WatchedFiles disk)
@@ -114,7 +116,7 @@ final class PublicationPlan {
                         namespace, state.namespace(namespace).revision()));
             }
         }
-        assignments.add(record(record, publicationRecord.followedBy(texts, git, target.node())));
+        assignments.add(record(record, publicationRecord.followedBy(texts, git, target.node(), isTakeover)));
         long reasonBytes = state.settings().limits().max(Limit.REASON_BYTES);
         conditions.add(new Condition.Unchanged(record, publicationRecord.revision()));
         return Optional.of(new Publication(

@@ -3,6 +3,7 @@ package dev.confab.internal.source;
 import dev.confab.internal.state.Namespace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,11 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param files {@link FileEntry#text} by file name
  * @param content the id of these files; empty where nothing was published yet
  * @param replaced the ids of what was published before and is not now, newest first
+ * @param displaced the id of the later files from which a rolled-back deployment took over, or empty. It is not among the replaced ones,
+ *     so those files are news to a node of any release
  * @param node the node that published it; empty where nothing was published yet
  * @param revision the commit that wrote it last; 0 where none did
  */
 record PublicationRecord(
-        SortedMap<String, String> files, String content, List<String> replaced, String node, long revision) {
+        SortedMap<String, String> files,
+        String content,
+        List<String> replaced,
+        String displaced,
+        String node,
+        long revision) {
 
     /** How many contents are remembered by their id; who comes with one that was replaced longer ago is taken for new. */
     static final int REPLACED_MAX = 100;
@@ -27,6 +35,7 @@ record PublicationRecord(
     // Names of files have a dot before their extension, these have none.
     private static final String CONTENT = "content";
     private static final String REPLACED = "replaced";
+    private static final String DISPLACED = "displaced";
     private static final String GIT = "git";
     private static final String NODE = "node";
 
@@ -34,32 +43,31 @@ record PublicationRecord(
         SortedMap<String, String> files = namespace.toMap();
         files.keySet().removeIf(key -> key.indexOf('.') < 0);
         String replaced = namespace.value(REPLACED);
-        String node = namespace.value(NODE);
         return new PublicationRecord(
                 files,
                 contentOf(namespace),
                 replaced == null ? List.of() : List.of(replaced.split(",")),
-                node == null ? "" : node,
+                Objects.requireNonNullElse(namespace.value(DISPLACED), ""),
+                Objects.requireNonNullElse(namespace.value(NODE), ""),
                 namespace.revision());
     }
 
     /** The id alone. */
     static String contentOf(Namespace namespace) {
-        String content = namespace.value(CONTENT);
-        return content == null ? "" : content;
+        return Objects.requireNonNullElse(namespace.value(CONTENT), "");
     }
 
     /** The keys and values that take the place of these once that is published. */
     SortedMap<String, @Nullable String> followedBy(
-            SortedMap<String, String> newFiles, Optional<String> git, String newNode) {
+            SortedMap<String, String> newFiles, Optional<String> git, String newNode, boolean isTakeover) {
         String id = Checksum.id(newFiles);
         List<String> past = new ArrayList<>(replaced);
-        past.remove(id);
-        if (!content.isEmpty() && !content.equals(id)) {
-            past.remove(content);
-            past.add(0, content);
-        }
+        past.addAll(0, List.of(isTakeover ? "" : content, displaced));
+        past.removeAll(List.of("", id));
         SortedMap<String, @Nullable String> keys = new TreeMap<>(newFiles);
+        if (isTakeover) {
+            keys.put(DISPLACED, content);
+        }
         keys.put(CONTENT, id);
         keys.put(NODE, newNode);
         git.ifPresent(revision -> keys.put(GIT, revision));

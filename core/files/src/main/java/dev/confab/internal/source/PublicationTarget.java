@@ -8,6 +8,7 @@ import dev.confab.internal.state.State;
 import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,16 @@ public interface PublicationTarget {
 
     /** Returns a future that completes once {@link #state} has each earlier write that will ever be committed. */
     CompletableFuture<Outcome> sync();
+
+    /**
+     * Asks all nodes whether those with that content of a source have closed in order, its publisher among them.
+     *
+     * @return a future of why that is not certain; empty if it is
+     */
+    CompletableFuture<Optional<String>> askAllClosed(String source, String content, String publisher);
+
+    /** Lets this node's answers to {@link #askAllClosed} count that source, until it is closed. */
+    void answerFor(FilePublisher source);
 
     /** Returns the future that the application gets of that work: what it makes depend on it must not hold up the source. */
     default <T> CompletableFuture<T> answer(CompletableFuture<T> work) {

@@ -17,10 +17,14 @@ final class PublicationRecordTest {
     private PublicationRecord publicationRecord = PublicationRecord.of(Namespace.of(Map.of()));
 
     private String publish(String checksum) {
+        return publish(checksum, false);
+    }
+
+    private String publish(String checksum, boolean isTakeover) {
         SortedMap<String, String> files = new TreeMap<>(Map.of("a.yaml", checksum));
         Map<String, VersionedValue> stored = new HashMap<>();
         publicationRecord
-                .followedBy(files, Optional.of("4d5c"), "node-1")
+                .followedBy(files, Optional.of("4d5c"), "node-1", isTakeover)
                 .forEach((key, value) -> stored.put(key, new VersionedValue(value, 1, 1)));
         publicationRecord = PublicationRecord.of(Namespace.of(stored));
         return Checksum.id(files);
@@ -38,6 +42,20 @@ final class PublicationRecordTest {
         assertThat(publicationRecord.verdict(one, null, "node-1"))
                 .isEqualTo(PublicationRecord.Verdict.IS_NEWS); // it had two
         assertThat(publicationRecord.verdict("3", null, "node-2")).isEqualTo(PublicationRecord.Verdict.IS_NEWS);
+    }
+
+    @Test
+    void shouldTakeDisplacedFilesForNewsOnlyUntilTheNextPublication() {
+        String one = publish("1");
+        String two = publish("2");
+
+        publish("1", true);
+        assertThat(publicationRecord.replaced()).isEmpty();
+        assertThat(publicationRecord.verdict(two, null, "node-2")).isEqualTo(PublicationRecord.Verdict.IS_NEWS);
+
+        publish("3");
+        assertThat(publicationRecord.replaced()).containsExactly(one, two);
+        assertThat(publicationRecord.displaced()).isEmpty();
     }
 
     @Test

@@ -59,7 +59,8 @@ final class SourceRecordAccessTest {
         }
         String name = SystemNamespaces.source("config");
         PublicationRecord present = PublicationRecord.of(client.machine.state().namespace(name));
-        Assignment next = new Assignment(name, ImportMode.REPLACE, present.followedBy(files, Optional.empty(), "node"));
+        Assignment next =
+                new Assignment(name, ImportMode.REPLACE, present.followedBy(files, Optional.empty(), "node", false));
         BatchItem item = new BatchItem.Whole(client.request(new Command.Assign(List.of(), List.of(next))));
         Applied applied = client.machine.apply(item, Caller.ofCertificate(certificate, false), Client.NOON);
         return MissingRight.in(applied.decision()).map(MissingRight::namespace).orElse("");

@@ -33,6 +33,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -53,6 +54,7 @@ final class Village {
     private long sequence;
     private long nowNanos = Long.MAX_VALUE - Duration.ofSeconds(1).toNanos(); // a clock that will overflow soon
     boolean isHolding;
+    int questions;
 
     @Nullable
     RuntimeException failure;
@@ -110,7 +112,7 @@ final class Village {
         long untilNanos = nowNanos + time.toNanos();
         while (nowNanos - untilNanos < 0) {
             nowNanos += 100_000_000;
-            nodes.forEach(node -> node.filePublisher.onTick(nowNanos));
+            nodes.stream().filter(node -> !node.isCutOff).forEach(node -> node.filePublisher.onTick(nowNanos));
         }
     }
 
@@ -154,6 +156,14 @@ final class Village {
         FileSourceOptions options;
         FilePublisher filePublisher;
         boolean isReady = true;
+
+        /** It has crashed or is behind a partition: it takes no step, and answers no question. */
+        boolean isCutOff;
+
+        /** What a lagging node sees in place of the cluster's state. */
+        @Nullable
+        State lagsAt;
+
         Keyring keyring = Keyring.EMPTY;
         Runnable beforeRead = () -> {};
 
@@ -206,7 +216,21 @@ final class Village {
         @Override
         public State state() {
             beforeRead.run();
-            return machine.state();
+            return lagsAt == null ? machine.state() : lagsAt;
+        }
+
+        @Override
+        public CompletableFuture<Optional<String>> askAllClosed(String source, String content, String publisher) {
+            questions++;
+            return CompletableFuture.completedFuture(nodes.stream()
+                    .filter(node -> node.isCutOff || node.filePublisher.mayHave(source, content))
+                    .map(node -> node.name + " may have them")
+                    .findFirst());
+        }
+
+        @Override
+        public void answerFor(FilePublisher source) {
+            throw new UnsupportedOperationException("the village knows its nodes");
         }
 
         @Override

@@ -24,6 +24,7 @@ final class SubjectRules {
                     "node.health",
                     "node.layers",
                     "node.setup",
+                    "node.source",
                     "release.standing",
                     "restarts.pending",
                     "revision.applied",

@@ -69,6 +69,7 @@ public final class Surveys {
     private final SetupSurvey setup;
     private final CopySurvey copies;
     private final PacingSurvey pacing;
+    private final SourceSurvey sources;
     private final RecentReports recentReports;
     private final RecentClients recentClients;
     private final PendingFutures pending = new PendingFutures();
@@ -96,6 +97,7 @@ public final class Surveys {
         this.setup = setup;
         this.copies = new CopySurvey(context, survey);
         this.pacing = new PacingSurvey(context, survey, System::nanoTime);
+        this.sources = new SourceSurvey(context, survey);
         this.recentReports = new RecentReports(onReport -> onLoop(() -> health.askReports(onReport)), System::nanoTime);
         this.recentClients = new RecentClients(
                 () -> restarts(client -> true).thenApply(answers -> ClientCount.of(answers.clients())),
@@ -184,6 +186,10 @@ public final class Surveys {
 
     public PacingSurvey pacing() {
         return pacing;
+    }
+
+    public SourceSurvey sources() {
+        return sources;
     }
 
     public RecentReports recentReports() {

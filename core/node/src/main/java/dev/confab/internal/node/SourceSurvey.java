@@ -1,0 +1,93 @@
+package dev.confab.internal.node;
+
+import dev.confab.gossip.membership.MemberState;
+import dev.confab.gossip.wire.PeerId;
+import dev.confab.internal.context.NodeContext;
+import dev.confab.internal.gossip.Query;
+import dev.confab.internal.gossip.Replies;
+import dev.confab.internal.gossip.Survey;
+import dev.confab.internal.gossip.membership.Member;
+import dev.confab.internal.gossip.membership.MemberView;
+import dev.confab.internal.gossip.wire.WireReader;
+import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.source.FilePublisher;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Asks every application whether the nodes with the published files of a source have closed in order. Thread-safe. */
+public final class SourceSurvey {
+
+    private static final String SUBJECT = "node.source";
+    private static final int TEXT_BYTES_MAX = 4_096;
+
+    private final NodeContext context;
+    private final Survey survey;
+    private final List<FilePublisher> own = new CopyOnWriteArrayList<>();
+
+    /** Each node says what it knows of the gone, since the asker is new and has missed some. The doubt is empty if it has none. */
+    private record Answer(String doubt, boolean sawPublisherClose) {}
+
+    SourceSurvey(NodeContext context, Survey survey) {
+        this.context = context;
+        this.survey = survey;
+        survey.answer(SUBJECT, in -> CompletableFuture.completedFuture(answer(text(in), text(in), text(in))));
+    }
+
+    public void add(FilePublisher source) {
+        own.removeIf(FilePublisher::isClosed);
+        own.add(source);
+    }
+
+    /** Returns a future of why it is not certain that they have; empty if it is. */
+    public CompletableFuture<Optional<String>> ask(String source, String content, String publisher) {
+        Query query = new Query(
+                SUBJECT, out -> out.writeString(source).writeString(content).writeString(publisher));
+        return CompletableFuture.completedFuture(context.gossip().applications())
+                .thenComposeAsync(
+                        nodes -> survey.ask(nodes, query.twice(), SourceSurvey::decode),
+                        context.threads().loop())
+                .thenApply(replies -> doubt(replies, publisher));
+    }
+
+    private byte[] answer(String source, String content, String publisher) {
+        String self = context.options().node().name();
+        String doubt = "";
+        boolean sawClose = self.equals(publisher);
+        for (MemberView row : context.gossip().members().values()) {
+            Member member = row.member();
+            sawClose |= member.state() == MemberState.LEFT && member.id().name().equals(publisher);
+            if (member.state() == MemberState.DEAD && member.nodeMetadata().isApplication()) {
+                doubt = member.id().name() + " stopped answering without closing, and may have the later files";
+            }
+        }
+        if (own.stream().anyMatch(each -> each.mayHave(source, content))) {
+            doubt = self + " may still have the later files";
+        }
+        return WireWriter.create().writeString(doubt).writeBoolean(sawClose).toBytes();
+    }
+
+    private static Answer decode(PeerId node, byte[] answer) {
+        WireReader in = WireReader.of(answer);
+        return new Answer(text(in), in.readBoolean());
+    }
+
+    private static Optional<String> doubt(Replies<Answer> replies, String publisher) {
+        boolean sawClose = false;
+        for (Answer answer : replies.byName().values()) {
+            if (!answer.doubt().isEmpty()) {
+                return Optional.of(answer.doubt());
+            }
+            sawClose |= answer.sawPublisherClose();
+        }
+        if (!replies.silentNames().isEmpty()) {
+            return Optional.of(replies.silentNames().get(0) + " does not answer, or runs release 1.1.0");
+        }
+        return sawClose ? Optional.empty() : Optional.of("no node saw " + publisher + " close, which published last");
+    }
+
+    private static String text(WireReader in) {
+        return in.readString(TEXT_BYTES_MAX);
+    }
+}
