@@ -810,7 +810,7 @@ paths:
                  {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
     post:
       operationId: listEmergencySteps
-      summary: What rollbacks and flag off took away, and no file has dropped since. Writes nothing, and cannot be masked.
+      summary: What rollbacks and flag off took away, and no file has dropped since, and which secrets were replaced. Writes nothing, and cannot be masked.
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/StepsQuestion'}}}}
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/EmergencySteps'}}},
@@ -1668,7 +1668,13 @@ components:
       namespaces: {$ref: '#/components/schemas/Texts'},
       in: {type: string, description: 'Also all namespaces at or below that path; * for all.'}}}
     EmergencySteps: {type: object, additionalProperties: false, required: [namespaces], properties: {
-      namespaces: {type: object, additionalProperties: {$ref: '#/components/schemas/OpenSteps'}, description: 'Without those that have none.'}}}
+      namespaces: {type: object, additionalProperties: {$ref: '#/components/schemas/OpenSteps'}, description: 'Without those that have none.'},
+      rotations: {type: array, items: {$ref: '#/components/schemas/Rotation'}, description: 'In the sealed ones among the namespaces that were named.'}}}
+    Rotation: {type: object, additionalProperties: false, required: [revision, time, author, replaced], description: 'A commit that wrote new secrets. A reseal is none.', properties: {
+      revision: {type: integer, format: int64},
+      time: {type: string, format: date-time},
+      author: {type: string},
+      replaced: {$ref: '#/components/schemas/Texts', description: 'For each earlier sealed text, the first 8 bytes of its SHA-256 in hex.'}}}
     OpenSteps: {type: object, additionalProperties: false, required: [steps], properties: {
       steps: {type: array, items: {$ref: '#/components/schemas/EmergencyStep'}, description: Newest first.},
       doubt: {type: string, description: 'Why there may be more.'}}}

@@ -203,6 +203,24 @@ final class GitSafeguardsTest {
     }
 
     @Test
+    void shouldSayWhoReplacedTheSealedTextOfAFileAndWhen() {
+        PublicSealKey key = TestSealKey.generate().publicKey();
+        node.sealing("turned").to(key).join();
+        String old = "password: '" + key.seal("turned/a", "password", "first") + "'\n";
+        git.write("turned/a.yml", old).merge("turned", "");
+        long revision =
+                node.as("ann").map("turned/a").put("password", "second").join().revision();
+        node.as("bob").map("turned/a").put("password", "third").join();
+
+        assertThat(git.run("plan ~/config --in turned").err())
+                .containsPattern("warning: the file of turned/a brings back an earlier secret: its sealed text for"
+                        + " password was replaced by ann.* at 20[-0-9T:]+Z, in revision " + revision + ";")
+                .contains("confab export turned/a");
+        git.write("turned/a.yml", "password: '" + key.seal("turned/a", "password", "fourth") + "'\n");
+        assertThat(git.run("plan ~/config --in turned").err()).doesNotContain("earlier secret");
+    }
+
+    @Test
     void shouldWarnOfWhatTheFilesMayMeanAndNameAllBadOnes() {
         git.write("global.yml", "k: 1")
                 .write("application.yml", "k: 1")

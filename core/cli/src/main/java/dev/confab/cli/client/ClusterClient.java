@@ -32,7 +32,6 @@ import dev.confab.internal.api.message.ValueMessages.SchemaView;
 import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.WriteView;
 import dev.confab.internal.api.plan.ClusterReader;
-import dev.confab.internal.emergency.OpenSteps;
 import dev.confab.internal.findings.Code;
 import dev.confab.internal.findings.Force;
 import dev.confab.internal.http.Response;
@@ -391,9 +390,8 @@ public final class ClusterClient implements ClusterReader {
     }
 
     @Override
-    public Map<String, OpenSteps> openSteps(StepsBody asked) {
-        return send(ApiRequest.of("POST", "emergency-steps").withBody(asked), StepsView.class)
-                .namespaces();
+    public StepsView openSteps(StepsBody asked) {
+        return send(ApiRequest.of("POST", "emergency-steps").withBody(asked), StepsView.class);
     }
 
     /** Warns if the namespace has had no key so far: its name may be misspelt. */

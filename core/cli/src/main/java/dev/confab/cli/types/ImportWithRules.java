@@ -90,6 +90,7 @@ public final class ImportWithRules {
     /** The open steps of that namespace. */
     public static OpenSteps openSteps(ClusterClient cluster, String namespace) {
         return cluster.openSteps(new StepsBody(List.of(namespace), Optional.empty()))
+                .namespaces()
                 .getOrDefault(namespace, OpenSteps.NONE);
     }
 

@@ -1,5 +1,6 @@
 package dev.confab.internal.emergency;
 
+import dev.confab.history.PastCommit;
 import dev.confab.internal.checks.FlagWarnings;
 import dev.confab.internal.history.History;
 import dev.confab.internal.state.Namespace;
@@ -9,6 +10,8 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Finds the {@link OpenSteps} of namespaces in this node's history. */
 public final class StepSearch {
@@ -30,6 +33,15 @@ public final class StepSearch {
      * may still be fetching it.
      */
     public static Map<String, OpenSteps> find(History history, State state, Collection<String> namespaces) {
+        return find(history, state, namespaces, name -> commit -> {});
+    }
+
+    /** As the other, and passes the commits of each namespace to one more reader, so that they are read only once. */
+    public static Map<String, OpenSteps> find(
+            History history,
+            State state,
+            Collection<String> namespaces,
+            Function<String, Consumer<PastCommit>> newReader) {
         Map<String, OpenSteps> found = new TreeMap<>();
         if (!history.isOn()) {
             Optional<String> doubt = Optional.of("this node keeps no history");
@@ -38,8 +50,10 @@ public final class StepSearch {
         }
         Optional<String> doubt =
                 Optional.of("the history of this node has a gap").filter(any -> history.hasHole());
-        history.walk(namespaces, state.revision(), name -> new StepWalk(state, name))
-                .forEach((name, walk) -> found.put(name, new OpenSteps(walk.finish(), doubt)));
+        Map<String, StepWalk> walks = new TreeMap<>();
+        namespaces.forEach(name -> walks.put(name, new StepWalk(state, name)));
+        history.walk(namespaces, state.revision(), name -> newReader.apply(name).andThen(walks.get(name)));
+        walks.forEach((name, walk) -> found.put(name, new OpenSteps(walk.finish(), doubt)));
         return found;
     }
 }

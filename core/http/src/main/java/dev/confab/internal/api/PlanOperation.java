@@ -2,17 +2,16 @@ package dev.confab.internal.api;
 
 import dev.confab.internal.api.message.PlanMessages.PlanBody;
 import dev.confab.internal.api.message.PlanMessages.StepsBody;
+import dev.confab.internal.api.message.PlanMessages.StepsView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.ValueMessages.Contents;
 import dev.confab.internal.api.message.ValueMessages.PendingView;
 import dev.confab.internal.api.plan.ClusterReader;
 import dev.confab.internal.api.plan.Planner;
-import dev.confab.internal.emergency.OpenSteps;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.seal.Seal;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -57,8 +56,8 @@ final class PlanOperation implements ClusterReader {
     }
 
     @Override
-    public Map<String, OpenSteps> openSteps(StepsBody asked) {
-        return StepOperations.find(call, asked).namespaces();
+    public StepsView openSteps(StepsBody asked) {
+        return StepOperations.find(call, asked);
     }
 
     @Override

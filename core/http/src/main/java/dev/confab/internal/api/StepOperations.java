@@ -1,19 +1,25 @@
 package dev.confab.internal.api;
 
 import dev.confab.access.Grant;
+import dev.confab.internal.api.message.PlanMessages.Rotation;
 import dev.confab.internal.api.message.PlanMessages.StepsBody;
 import dev.confab.internal.api.message.PlanMessages.StepsView;
 import dev.confab.internal.api.message.Problem;
+import dev.confab.internal.api.plan.Rotations;
 import dev.confab.internal.emergency.OpenSteps;
 import dev.confab.internal.emergency.StepSearch;
 import dev.confab.internal.history.History;
 import dev.confab.internal.state.State;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the emergency steps that still hold against files. */
+/** Reads the emergency steps that still hold against files, and the rotations of secrets. */
 final class StepOperations {
 
     private StepOperations() {}
@@ -35,19 +41,23 @@ final class StepOperations {
                 .flatMap(path ->
                         Reads.names(call, Optional.of(path).filter(in -> !in.equals(Grant.EVERYTHING)), false)
                                 .stream());
-        List<String> searched = Stream.concat(asked.namespaces().stream(), below)
-                .distinct()
+        Set<String> withSteps = Stream.concat(asked.namespaces().stream(), below)
                 .filter(namespace -> StepSearch.mayFind(state, namespace))
-                .toList();
-        if (!searched.isEmpty() && history.isOn() && !NodeOperations.awaitHistory(call)) {
+                .collect(Collectors.toSet());
+        Set<String> searched = new HashSet<>(withSteps);
+        asked.namespaces().stream().filter(state.seals()::covers).forEach(searched::add);
+        if (!searched.isEmpty() && history.isOn() && !NodeOperations.awaitHistory(call) && !withSteps.isEmpty()) {
             throw new Problem(Problem.Type.NO_QUORUM, "this node is still fetching its history; try again");
         }
-        Map<String, OpenSteps> found = StepSearch.find(history, state, searched);
+        List<Rotation> rotations = new ArrayList<>();
+        Map<String, OpenSteps> found = StepSearch.find(history, state, searched, name -> Rotations.reader(rotations));
+        rotations.forEach(rotation -> call.reserveEntries(rotation.replaced().size() + 1L));
+        found.keySet().retainAll(withSteps);
         found.values().removeIf(OpenSteps::isEmpty);
         found.values().stream()
                 .flatMap(open -> open.steps().stream())
                 .forEach(step -> step.taken().forEach(taken -> reserve(call, taken.values())));
-        return new StepsView(found);
+        return new StepsView(found, rotations);
     }
 
     private static void reserve(Call call, Map<String, String> values) {

@@ -4,6 +4,7 @@ import dev.confab.internal.api.message.WriteMessages.NamespacePatch;
 import dev.confab.internal.directory.ConfigDirectory;
 import dev.confab.internal.emergency.OpenSteps;
 import dev.confab.internal.json.Json;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,5 +76,8 @@ public interface PlanMessages {
     record StepsBody(List<String> namespaces, Optional<String> in) {}
 
     /** Without the namespaces that have none. */
-    record StepsView(Map<String, OpenSteps> namespaces) {}
+    record StepsView(Map<String, OpenSteps> namespaces, List<Rotation> rotations) {}
+
+    /** A commit that wrote new secrets into a namespace, and the digests of the sealed texts that they replaced. */
+    record Rotation(long revision, Instant time, String author, List<String> replaced) {}
 }

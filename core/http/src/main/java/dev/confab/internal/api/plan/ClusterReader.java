@@ -1,12 +1,11 @@
 package dev.confab.internal.api.plan;
 
 import dev.confab.internal.api.message.PlanMessages.StepsBody;
+import dev.confab.internal.api.message.PlanMessages.StepsView;
 import dev.confab.internal.api.message.RolloutMessages.RolloutList;
 import dev.confab.internal.api.message.ValueMessages.Contents;
 import dev.confab.internal.api.message.ValueMessages.PendingView;
-import dev.confab.internal.emergency.OpenSteps;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +22,7 @@ public interface ClusterReader {
 
     Set<String> sealedPrefixes();
 
-    /** By namespace, for those that have any. */
-    Map<String, OpenSteps> openSteps(StepsBody asked);
+    StepsView openSteps(StepsBody asked);
 
     /** Passes on the namespaces at or below the path, or all for null. */
     void forEachNamespace(@Nullable String path, BiConsumer<String, Contents> action);

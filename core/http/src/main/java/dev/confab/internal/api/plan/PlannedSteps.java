@@ -2,7 +2,9 @@ package dev.confab.internal.api.plan;
 
 import dev.confab.access.Grant;
 import dev.confab.internal.api.message.PlanMessages.PlanBody;
+import dev.confab.internal.api.message.PlanMessages.Rotation;
 import dev.confab.internal.api.message.PlanMessages.StepsBody;
+import dev.confab.internal.api.message.PlanMessages.StepsView;
 import dev.confab.internal.checks.Encryption;
 import dev.confab.internal.emergency.OpenSteps;
 import dev.confab.internal.emergency.StepGuard;
@@ -33,6 +35,7 @@ final class PlannedSteps {
     final List<String> ended = new ArrayList<>();
     final Set<String> warnings = new LinkedHashSet<>();
     final List<String> refusals = new ArrayList<>();
+    final List<Rotation> rotations;
 
     private final Map<String, OpenSteps> open;
     private final Map<String, Set<String>> held = new HashMap<>();
@@ -41,7 +44,10 @@ final class PlannedSteps {
     PlannedSteps(PlanBody files, ClusterReader cluster) {
         Optional<String> pruned =
                 Optional.of(files.in().orElse(Grant.EVERYTHING)).filter(any -> files.prune());
-        this.open = cluster.openSteps(new StepsBody(List.copyOf(files.values().keySet()), pruned));
+        StepsView found =
+                cluster.openSteps(new StepsBody(List.copyOf(files.values().keySet()), pruned));
+        this.open = found.namespaces();
+        this.rotations = found.rotations();
         this.isForced = files.force();
     }
 

@@ -89,6 +89,7 @@ public final class Planner {
         open.forEach(this::consider);
         warnings.addAll(steps.warnings);
         warnings.addAll(flags.warnings(values));
+        warnings.addAll(Rotations.warnings(steps.rotations, values));
 
         SavedPlan plan = new SavedPlan(
                 position,
