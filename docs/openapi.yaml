@@ -1687,11 +1687,11 @@ components:
       key: {type: string},
       values: {$ref: '#/components/schemas/TextsByName', description: 'That key or its list as it was; none if it did not exist. A rollback has a value for each that it held.'},
       offText: {type: string, description: 'The text of a flag that is still off.'},
-      writer: {type: object, additionalProperties: false, required: [revision, author, withReason, noFile], description: 'The commit that wrote it, if that is known.', properties: {
+      writer: {type: object, additionalProperties: false, required: [revision, author, withReason, mayMix], description: 'The commit that wrote it, if that is known.', properties: {
         revision: {type: integer, format: int64},
         author: {type: string},
         withReason: {type: boolean},
-        noFile: {type: boolean, description: 'It is certain that no file wrote it.'}}}}}
+        mayMix: {type: boolean, description: 'False if no file wrote it, or the last value from the same files is not held.'}}}}}
     PlannedWrite: {type: object, additionalProperties: false, required: [position, namespaces, rollouts, aborts, leftToRollouts, leftTemporary], properties: {
       position: {$ref: '#/components/schemas/Position', description: 'For If-Match.'},
       namespaces: {type: object, additionalProperties: {$ref: '#/components/schemas/NamespacePatch'}, description: 'For PATCH /v1/namespaces.'},

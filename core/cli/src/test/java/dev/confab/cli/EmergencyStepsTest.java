@@ -126,6 +126,34 @@ final class EmergencyStepsTest {
     }
 
     @Test
+    void shouldSeeNoMixtureInAValueThatTheFilesHadRevertedBeforeTheRollback() {
+        write(FileWay.PLAN, "{a: 0, b: 0}");
+        long good = node.sync().join();
+        write(FileWay.PLAN, "{a: 0, b: 1}");
+        write(FileWay.PLAN, "{a: 1, b: 0}");
+        succeed("put " + name + " b 9 --because INC-9");
+        succeed("rollback " + name + " --yes --to " + good);
+
+        write(FileWay.PLAN, "{a: 1, b: 0, c: 1}");
+
+        assertThat(values()).isEqualTo(Map.of("a", "0", "b", "0", "c", "1"));
+    }
+
+    @Test
+    void shouldRefuseAMixtureWithAKeyThatTwoRollbacksChanged() {
+        write(FileWay.PLAN, "{a: 0, b: 0}");
+        long first = node.sync().join();
+        write(FileWay.PLAN, "{a: 1, b: 0}");
+        long second = node.sync().join();
+        write(FileWay.PLAN, "{a: 2, b: 2}");
+        succeed("rollback " + name + " --yes --to " + second);
+        succeed("rollback " + name + " --yes --to " + first);
+
+        assertThat(git.write(name + ".yml", "{a: 2, b: 3}").merge(name, "").err())
+                .contains("for a, but not for b");
+    }
+
+    @Test
     void shouldRefuseAFileThatRevertsOneOfTwoMergesAndAdviseAWayWithoutTheBadValue() {
         write(FileWay.PLAN, "{a: 1, b: 1}");
         long good = node.sync().join();
@@ -307,6 +335,9 @@ final class EmergencyStepsTest {
         succeed("flag off " + name + " x");
 
         write(FileWay.PLAN, "flags.x: true");
+        assertThat(values())
+                .as("a plain false would lose the mark")
+                .containsEntry("flags.x", "false; true for 5%; false");
         assertThat(git.run("plan ~/config --in " + name).err()).contains("confab flag set " + name + " x true");
         succeed("flag set " + name + " x true");
 

@@ -132,6 +132,7 @@ final class FileGroups {
                 .filter(text -> !SealedText.isSealed(stored) && !SealedText.isSealed(text))
                 .filter(text -> !OffFlags.keptRules(stored).map(String::strip).equals(Optional.of(text.strip())))
                 .map(OffFlags::switchedOff)
+                .filter(text -> OffFlags.keptRules(text).isPresent()) // a new plain false would lack the mark
                 .filter(text -> OffFlags.isOff(text) && !text.equals(stored));
     }
 

@@ -40,13 +40,17 @@ public record OpenSteps(List<Step> steps, Optional<String> doubt) {
     /**
      * The commit that wrote a value. No commit says whether it came from a file, but those of one pipeline look alike.
      *
-     * @param noFile whether it is certain that it came from none, as a temporary value is
+     * @param mayMix false if it is certain that no file wrote it, or if the last value from the same files is not held
      */
-    public record Writer(long revision, String author, boolean withReason, boolean noFile) {
+    public record Writer(long revision, String author, boolean withReason, boolean mayMix) {
 
         /** Equal for commits that may come from the same files. */
         List<?> kind() {
-            return List.of(author, withReason, noFile);
+            return List.of(author, withReason, mayMix);
+        }
+
+        Writer withoutMixture() {
+            return new Writer(revision, author, withReason, false);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.confab.internal.state.codec.Sha256;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,13 @@ final class PastValue {
     private long hash;
 
     /** A rollback that changed this value, and collects what it was since the target. */
-    private record Hold(long target, String key, Set<Long> free, Set<List<?>> seen, List<Taken> taken) {}
+    private record Hold(
+            long target,
+            String key,
+            Set<Long> free,
+            Set<List<?>> seen,
+            Map<Optional<List<?>>, Boolean> isLastHeld,
+            List<Taken> taken) {}
 
     void undo(String key, Optional<String> oldText) {
         String newText = oldText.isPresent() ? texts.put(key, oldText.get()) : texts.remove(key);
@@ -59,7 +66,7 @@ final class PastValue {
     void hold(long target, String key, List<Taken> taken) {
         Set<Long> free = new HashSet<>(written);
         free.add(hash);
-        holds.add(new Hold(target, key, free, new HashSet<>(), taken));
+        holds.add(new Hold(target, key, free, new HashSet<>(), new HashMap<>(), taken));
     }
 
     /** Gives the texts to the rollbacks that went back to before their writer; without a writer, to all that lack their target. */
@@ -67,8 +74,15 @@ final class PastValue {
         holds.removeIf(
                 hold -> writer.filter(known -> known.revision() <= hold.target).isPresent());
         for (Hold hold : holds) {
-            if (!hold.free.contains(hash) && hold.seen.add(List.of(hash, writer.map(Writer::kind)))) {
-                hold.taken.add(new Taken(hold.key, Map.copyOf(texts), Optional.empty(), writer));
+            boolean isHeld = !hold.free.contains(hash);
+            Optional<List<?>> kind = writer.map(Writer::kind);
+            boolean isLastHeld = hold.isLastHeld.computeIfAbsent(kind, any -> isHeld);
+            if (isHeld && hold.seen.add(List.of(hash, kind))) {
+                hold.taken.add(new Taken(
+                        hold.key,
+                        Map.copyOf(texts),
+                        Optional.empty(),
+                        isLastHeld ? writer : writer.map(Writer::withoutMixture)));
             }
         }
     }

@@ -124,7 +124,7 @@ public final class StepGuard {
             }
         }
         end(step, keysOf(dropped), byKey.size());
-        kept.removeIf(taken -> writtenKeys(taken).isEmpty());
+        kept.removeIf(taken -> file.changedKeys(taken).stream().noneMatch(isWritten));
         if (isForced) {
             warnOfOverruling(step, writtenKeys(kept));
             return;
@@ -132,7 +132,7 @@ public final class StepGuard {
         List<Taken> reverted = revertedBeside(kept, dropped);
         if (!reverted.isEmpty()) {
             refuseMixture(step, kept, reverted);
-        } else if (!kept.isEmpty()) {
+        } else if (!writtenKeys(kept).isEmpty()) {
             leave(step, writtenKeys(kept));
         }
         refuseUnknown(step, writtenKeys(unknown));
@@ -141,19 +141,19 @@ public final class StepGuard {
     /** Those of the dropped values that may come from the same files as a kept one. */
     private static List<Taken> revertedBeside(List<Taken> kept, List<Taken> dropped) {
         Set<Optional<List<?>>> kinds = kept.stream()
-                .filter(StepGuard::mayBeFromFile)
+                .filter(StepGuard::mayMix)
                 .map(taken -> taken.writer().<List<?>>map(Writer::kind))
                 .collect(Collectors.toSet());
         return dropped.stream()
-                .filter(taken -> mayBeFromFile(taken) && !kinds.isEmpty())
+                .filter(taken -> mayMix(taken) && !kinds.isEmpty())
                 .filter(taken -> taken.writer().isEmpty()
                         || kinds.contains(Optional.empty())
                         || kinds.contains(taken.writer().map(Writer::kind)))
                 .toList();
     }
 
-    private static boolean mayBeFromFile(Taken taken) {
-        return taken.writer().filter(Writer::noFile).isEmpty();
+    private static boolean mayMix(Taken taken) {
+        return taken.writer().map(Writer::mayMix).orElse(true);
     }
 
     private static List<String> keysOf(List<Taken> values) {
@@ -213,7 +213,7 @@ public final class StepGuard {
                 kept.stream().flatMap(taken -> taken.writer().stream()).collect(Collectors.toSet());
         boolean isCertain =
                 reverted.stream().flatMap(taken -> taken.writer().stream()).anyMatch(writers::contains);
-        String keys = NameList.of(writtenKeys(kept));
+        String keys = NameList.of(keysOf(kept));
         refusals.add(Code.EMERGENCY_STEP.finding("the file of " + namespace + " would undo " + step.name() + " for "
                 + keys
                 + ", but not for " + NameList.of(keysOf(reverted))
@@ -247,12 +247,14 @@ public final class StepGuard {
 
     /** A plain {@code false} keeps nothing for {@code flag on} to bring back. */
     private String wayOn(Taken flag, String key, Optional<String> newText) {
-        if (file.keyInFile(flag).isPresent()
-                && newText.or(flag::offText).flatMap(OffFlags::keptRules).isPresent()) {
-            return "to give it the rules of its file: " + OffFlags.onCommand(namespace, key);
+        if (file.hasPlainTrue(flag)) {
+            return "to switch it on: " + ShellLine.of("confab flag set", namespace, FlagText.nameOf(key), "true");
         }
-        return file.hasPlainTrue(flag)
-                ? "to switch it on: " + ShellLine.of("confab flag set", namespace, FlagText.nameOf(key), "true")
+        return file.keyInFile(flag).isPresent()
+                        && newText.or(flag::offText)
+                                .flatMap(OffFlags::keptRules)
+                                .isPresent()
+                ? "to give it the rules of its file: " + OffFlags.onCommand(namespace, key)
                 : "to write what its file says, use " + FORCE;
     }
 }

@@ -96,7 +96,7 @@ final class StepWalk implements Consumer<PastCommit> {
                 .flatMap(expiry -> expiry.before().stream())
                 .anyMatch(due -> !due.isAfter(commit.time()));
         boolean isNoFile = isMitigation || isExpiry || commit.rollbackTo().isPresent();
-        return new Writer(commit.revision(), commit.author(), !commit.reason().isEmpty(), isNoFile);
+        return new Writer(commit.revision(), commit.author(), !commit.reason().isEmpty(), !isNoFile);
     }
 
     private boolean isOpen(PastCommit step, String key) {
