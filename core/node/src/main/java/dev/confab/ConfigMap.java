@@ -237,8 +237,8 @@ public final class ConfigMap extends ConfigView {
      * of Spring, and {@link #export}, have the keys in the order of the file.
      *
      * <p>What a rollback or {@code flag off} took away is not written again until an import has lacked it once: {@link ImportResult#findings}
-     * names those keys. If the file has only some values of such a step, the future fails with a {@link BreakingWriteException}. {@code
-     * force("emergency-step")} writes the file as it is.
+     * names those keys. If it reverts some of the values that files wrote and keeps others, the future fails with a {@link BreakingWriteException}. {@code
+     * force("emergency-step")} writes the file as it is. A temporary value stays if the file has it, or the value that its expiry restores.
      *
      * @param profiles the active profiles: documents for others are left out
      * @return a future of what changed, by the commit itself

@@ -48,7 +48,8 @@ record NodeGuard(History history, Encryption encryption, Force force) {
 
     private OpenSteps steps(State state, String namespace) {
         boolean isFilled = !history.isOn() || history.awaitEarlier(HISTORY_MAX);
-        OpenSteps found = StepSearch.find(history, state, List.of(namespace)).getOrDefault(namespace, OpenSteps.NONE);
+        OpenSteps found = StepSearch.find(history, state, List.of(namespace), name -> commit -> {})
+                .getOrDefault(namespace, OpenSteps.NONE);
         return isFilled ? found : new OpenSteps(found.steps(), Optional.of("this node is still fetching its history"));
     }
 }

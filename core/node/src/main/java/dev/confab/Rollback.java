@@ -254,8 +254,8 @@ public final class Rollback {
         Command.Assign command = command(all);
         List<Condition> conditions = new ArrayList<>(command.conditions());
         for (RollbackPart part : all) {
-            // It names the keys that it removes. A busy namespace must take it all the same, and then keeps a key that
-            // is added meanwhile.
+            // Removed keys are named one by one, so the namespace must be unchanged. The last attempts drop this
+            // condition, so that a busy namespace cannot block the rollback.
             if (attempt <= NamespaceImport.CONDITIONAL_LOOKS_MAX
                     && !part.stillTemporary().isEmpty()) {
                 conditions.add(new Condition.Unchanged(

@@ -182,7 +182,7 @@ final class EmergencyStepsTest {
 
         assertThat(values()).isEqualTo(Map.of("min", "1", "size", "2"));
         assertThat(succeed("schema " + name).out()).contains("size").doesNotContain("max");
-        assertThat(succeed("plan ~/config --in " + name).err()).contains("such a key: max, rule:range");
+        assertThat(succeed("plan ~/config --in " + name).err()).contains("holds: max, rule:range");
         write(FileWay.PLAN, "{min: 1, size: 2, max: 6}");
         assertThat(succeed("schema " + name).out()).contains("required", "min <= max");
     }

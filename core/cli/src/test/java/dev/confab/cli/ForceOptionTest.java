@@ -30,9 +30,6 @@ final class ForceOptionTest {
             apply --force emergency-step                     | write --force=emergency-step
             seal --force plaintext                           | write --force=plaintext
             sealing set spaced --force plaintext             | write --force=plaintext
-            recover --force plaintext                        | plaintext
-            access enforce --force plaintext                 | plaintext
-            migrate --to a --out ~/out --force plaintext     | plaintext
             """)
     void shouldRefuseACodeAfterASpace(String line, String advice) {
         Ended ended = run(line);

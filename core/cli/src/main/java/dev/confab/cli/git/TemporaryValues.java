@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Keeps temporary values out of an export, since an import or a merge would make them permanent. Used once. */
+/** Keeps temporary values out of an export, since a later import or merge would make them permanent. Used once. */
 final class TemporaryValues {
 
     private final ClusterClient cluster;

@@ -27,7 +27,9 @@ public record FileGuard(StepGuard.Write write, Map<String, Optional<String>> ben
 
     public GuardedFile guard(OpenSteps open, boolean isForced) {
         if (beneath.isEmpty()) {
-            return StepGuard.guard(write, open, isForced);
+            return open.isEmpty()
+                    ? GuardedFile.asItIs(write.file())
+                    : new StepGuard(write, open, isForced, key -> true).result();
         }
         Set<String> staying = leaveTemporary(GuardedFile.asItIs(write.file())).left();
         return leaveTemporary(new StepGuard(write, open, isForced, key -> !staying.contains(key)).result());

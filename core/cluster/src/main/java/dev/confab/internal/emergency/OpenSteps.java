@@ -45,8 +45,8 @@ public record OpenSteps(List<Step> steps, Optional<String> doubt) {
     public record Writer(long revision, String author, boolean withReason, boolean mayMix) {
 
         /** Equal for commits that may come from the same files. */
-        List<?> kind() {
-            return List.of(author, withReason, mayMix);
+        String origin() {
+            return mayMix + " " + withReason + " " + author;
         }
 
         Writer withoutMixture() {

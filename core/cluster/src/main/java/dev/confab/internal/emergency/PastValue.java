@@ -39,8 +39,8 @@ final class PastValue {
             long target,
             String key,
             Set<Long> free,
-            Set<List<?>> seen,
-            Map<Optional<List<?>>, Boolean> isLastHeld,
+            Set<String> seen,
+            Map<String, Boolean> isLastHeld,
             List<Taken> taken) {}
 
     void undo(String key, Optional<String> oldText) {
@@ -75,9 +75,9 @@ final class PastValue {
                 hold -> writer.filter(known -> known.revision() <= hold.target).isPresent());
         for (Hold hold : holds) {
             boolean isHeld = !hold.free.contains(hash);
-            Optional<List<?>> kind = writer.map(Writer::kind);
-            boolean isLastHeld = hold.isLastHeld.computeIfAbsent(kind, any -> isHeld);
-            if (isHeld && hold.seen.add(List.of(hash, kind))) {
+            String origin = writer.map(Writer::origin).orElse("");
+            boolean isLastHeld = hold.isLastHeld.computeIfAbsent(origin, any -> isHeld);
+            if (isHeld && hold.seen.add(hash + " " + origin)) {
                 hold.taken.add(new Taken(
                         hold.key,
                         Map.copyOf(texts),

@@ -79,13 +79,6 @@ public final class StepGuard {
                         why + ", so a file may undo a rollback or a flag off; use another node")));
     }
 
-    /** For an import or a file source. */
-    public static GuardedFile guard(Write write, OpenSteps open, boolean isForced) {
-        return open.isEmpty()
-                ? GuardedFile.asItIs(write.file())
-                : new StepGuard(write, open, isForced, key -> true).result();
-    }
-
     public GuardedFile result() {
         return new GuardedFile(file.values(left, switchedOff), left, ends, warnings, refusals);
     }
@@ -140,15 +133,15 @@ public final class StepGuard {
 
     /** Those of the dropped values that may come from the same files as a kept one. */
     private static List<Taken> revertedBeside(List<Taken> kept, List<Taken> dropped) {
-        Set<Optional<List<?>>> kinds = kept.stream()
+        Set<Optional<String>> origins = kept.stream()
                 .filter(StepGuard::mayMix)
-                .map(taken -> taken.writer().<List<?>>map(Writer::kind))
+                .map(taken -> taken.writer().map(Writer::origin))
                 .collect(Collectors.toSet());
         return dropped.stream()
-                .filter(taken -> mayMix(taken) && !kinds.isEmpty())
+                .filter(taken -> mayMix(taken) && !origins.isEmpty())
                 .filter(taken -> taken.writer().isEmpty()
-                        || kinds.contains(Optional.empty())
-                        || kinds.contains(taken.writer().map(Writer::kind)))
+                        || origins.contains(Optional.empty())
+                        || origins.contains(taken.writer().map(Writer::origin)))
                 .toList();
     }
 

@@ -31,12 +31,9 @@ public final class StepSearch {
     /**
      * Returns the steps of each namespace as of that state. Blocks on the disk, or on the network. Wait for the history first if the node
      * may still be fetching it.
+     *
+     * @param newReader one more reader for the commits of each namespace, so that they are read only once
      */
-    public static Map<String, OpenSteps> find(History history, State state, Collection<String> namespaces) {
-        return find(history, state, namespaces, name -> commit -> {});
-    }
-
-    /** As the other, and passes the commits of each namespace to one more reader, so that they are read only once. */
     public static Map<String, OpenSteps> find(
             History history,
             State state,
@@ -51,8 +48,10 @@ public final class StepSearch {
         Optional<String> doubt =
                 Optional.of("the history of this node has a gap").filter(any -> history.hasHole());
         Map<String, StepWalk> walks = new TreeMap<>();
-        namespaces.forEach(name -> walks.put(name, new StepWalk(state, name)));
-        history.walk(namespaces, state.revision(), name -> newReader.apply(name).andThen(walks.get(name)));
+        history.walk(namespaces, state.revision(), name -> {
+            walks.put(name, new StepWalk(state, name));
+            return newReader.apply(name).andThen(walks.get(name));
+        });
         walks.forEach((name, walk) -> found.put(name, new OpenSteps(walk.finish(), doubt)));
         return found;
     }

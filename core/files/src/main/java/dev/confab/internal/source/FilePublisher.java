@@ -480,7 +480,7 @@ public final class FilePublisher {
             if (published.revision() == startRevision && published.replaced().contains(id)) {
                 awaitAllClosed(published, nowNanos - differsSinceNanos, nowNanos);
             } else {
-                reportBehind("this node saw that change");
+                reportBehind("this node was already running when the later files were published");
             }
         }
     }
@@ -509,7 +509,7 @@ public final class FilePublisher {
                 Kind.OTHER_CONTENT,
                 "the files of this node were published once and replaced since, and are not published now because "
                         + why
-                        + "; find out which node is behind, and change its files, or call publishNow() where they are right");
+                        + "; find out which node is behind, and change its files, or call publishNow() here if they are right");
     }
 
     private SourceStatus statusNow() {

@@ -61,7 +61,7 @@ final class RolledBackDeploymentTest {
 
         assertThat(published()).isEqualTo(2);
         assertThat(village.commits).hasSize(4);
-        assertThat(problemOf(earlier)).contains("this node saw that change");
+        assertThat(problemOf(earlier)).contains("this node was already running");
     }
 
     @Test
@@ -92,7 +92,7 @@ final class RolledBackDeploymentTest {
         village.passSeconds(4 * SETTLED_SECONDS);
 
         assertThat(published()).isEqualTo(3);
-        assertThat(problemOf(lagging)).contains("this node saw that change");
+        assertThat(problemOf(lagging)).contains("this node was already running");
     }
 
     @Test

@@ -44,9 +44,9 @@ final class CommitWalk {
     }
 
     /** @param load gives the reader the record of a revision, if it lacks that */
-    <T extends Consumer<PastCommit>> Map<String, T> run(
-            RecordReader reading, LongConsumer load, Function<String, T> newConsumer) throws IOException {
-        Map<String, T> consumers = new TreeMap<>();
+    void run(RecordReader reading, LongConsumer load, Function<String, Consumer<PastCommit>> newConsumer)
+            throws IOException {
+        Map<String, Consumer<PastCommit>> consumers = new HashMap<>();
         rollbacks.keySet().forEach(namespace -> consumers.put(namespace, newConsumer.apply(namespace)));
         for (Map.Entry<Long, List<String>> commit : namespacesByRevision.entrySet()) {
             load.accept(commit.getKey());
@@ -56,6 +56,5 @@ final class CommitWalk {
             }
             reading.forget(commit.getKey());
         }
-        return consumers;
     }
 }

@@ -486,12 +486,12 @@ public final class History implements ReplicaObserver, AutoCloseable {
     }
 
     /**
-     * Passes all commits of those namespaces up to that revision to a consumer for each, newest first, and returns the consumers. The
-     * commits lack their moves and drops. Each is read once, however many of the namespaces it changed.
+     * Passes all commits of those namespaces up to that revision to a consumer for each, newest first. The
+     * commits lack their moves and drops. Each is read once, however many of the namespaces it changed. If commits are dropped
+     * meanwhile, it begins again with new consumers.
      */
-    public <T extends Consumer<PastCommit>> Map<String, T> walk(
-            Collection<String> namespaces, long upTo, Function<String, T> newConsumer) {
-        return reads.walk(namespaces, upTo, newConsumer);
+    public void walk(Collection<String> namespaces, long upTo, Function<String, Consumer<PastCommit>> newConsumer) {
+        reads.walk(namespaces, upTo, newConsumer);
     }
 
     /** Whether it lacks some commits although it has older ones. */

@@ -45,8 +45,7 @@ sealed interface HistoryReads permits LocalReads, OnDemandReads {
 
     HistoryPage page(String namespace, @Nullable String key, HistoryRange range);
 
-    <T extends Consumer<PastCommit>> Map<String, T> walk(
-            Collection<String> namespaces, long upTo, Function<String, T> newConsumer);
+    void walk(Collection<String> namespaces, long upTo, Function<String, Consumer<PastCommit>> newConsumer);
 
     boolean hasHole();
 

@@ -135,9 +135,8 @@ record LocalReads(HistoryStore history, RejectedRequests rejectedRequests) imple
     }
 
     @Override
-    public <T extends Consumer<PastCommit>> Map<String, T> walk(
-            Collection<String> namespaces, long upTo, Function<String, T> newConsumer) {
-        return read(STORE, reading -> {
+    public void walk(Collection<String> namespaces, long upTo, Function<String, Consumer<PastCommit>> newConsumer) {
+        read(STORE, reading -> {
             CommitWalk walk = new CommitWalk(upTo);
             for (String name : namespaces) {
                 history.look(state -> {
@@ -147,7 +146,8 @@ record LocalReads(HistoryStore history, RejectedRequests rejectedRequests) imple
                     return walk;
                 });
             }
-            return walk.run(reading, revision -> {}, newConsumer);
+            walk.run(reading, revision -> {}, newConsumer);
+            return walk;
         });
     }
 

@@ -120,17 +120,16 @@ record OnDemandReads(FetchSessions sessions, RejectedRequests rejectedRequests) 
     }
 
     @Override
-    public <T extends Consumer<PastCommit>> Map<String, T> walk(
-            Collection<String> namespaces, long upTo, Function<String, T> newConsumer) {
-        return sessions.read(past -> {
+    public void walk(Collection<String> namespaces, long upTo, Function<String, Consumer<PastCommit>> newConsumer) {
+        sessions.read(past -> {
             CommitWalk walk = new CommitWalk(upTo);
             for (String name : namespaces) {
                 var unused = walk.add(
                         name, range -> past.newestFirst(name, null, range), past.rollbacks(name, past.oldest(name)));
             }
             RecordReader reading = new RecordReader();
-            return walk.run(
-                    reading, revision -> reading.take(revision, past.commits().bytes(revision)), newConsumer);
+            walk.run(reading, revision -> reading.take(revision, past.commits().bytes(revision)), newConsumer);
+            return walk;
         });
     }
 

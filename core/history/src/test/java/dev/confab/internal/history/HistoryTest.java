@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -86,7 +85,7 @@ class HistoryTest {
         shop.put(ORDERS, "k", "too late");
         Map<String, List<PastCommit>> read = Map.of(ORDERS, new ArrayList<>(), "other", new ArrayList<>());
 
-        shop.history().<Consumer<PastCommit>>walk(read.keySet(), second, name -> read.get(name)::add);
+        shop.history().walk(read.keySet(), second, name -> read.get(name)::add);
 
         assertThat(read.get(ORDERS)).map(PastCommit::revision).containsExactly(second, first);
         assertThat(read.get("other").get(0).time())

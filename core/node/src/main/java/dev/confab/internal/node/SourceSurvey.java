@@ -26,7 +26,7 @@ public final class SourceSurvey {
     private final Survey survey;
     private final List<FilePublisher> own = new CopyOnWriteArrayList<>();
 
-    /** Each node says what it knows of the gone, since the asker is new and has missed some. The doubt is empty if it has none. */
+    /** Each node says what it knows about nodes that have left or died, since the asker is new and has missed some. The doubt is empty if it has none. */
     private record Answer(String doubt, boolean sawPublisherClose) {}
 
     SourceSurvey(NodeContext context, Survey survey) {

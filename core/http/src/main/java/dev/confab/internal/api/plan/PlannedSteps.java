@@ -76,12 +76,14 @@ final class PlannedSteps {
     /** Takes the rules that cover a held key out of those changes: they were written for the value that stays away. */
     void holdRules(String namespace, Map<String, String> present, Map<String, @Nullable String> changes) {
         Set<String> keys = held.getOrDefault(namespace, Set.of());
+        if (keys.isEmpty()) {
+            return;
+        }
         Set<String> targets = new TreeSet<>();
         SortedMap<String, String> before = new TreeMap<>(present);
         SortedMap<String, String> after = new TreeMap<>(present);
         changes.forEach((target, text) -> after.compute(target, (same, old) -> text));
-        for (SortedMap<String, String> rules :
-                keys.isEmpty() ? List.<SortedMap<String, String>>of() : List.of(before, after)) {
+        for (SortedMap<String, String> rules : List.of(before, after)) {
             Schema schema = Schema.read(rules);
             keys.stream()
                     .flatMap(schema::targetsFor)
@@ -89,8 +91,9 @@ final class PlannedSteps {
                     .forEach(targets::add);
         }
         if (changes.keySet().removeAll(targets)) {
-            warnings.add("these rules of " + namespace + " are left alone too, since they cover such a key: "
-                    + NameList.of(targets));
+            warnings.add("these rules of " + namespace
+                    + " are left alone, since they cover a key that an emergency step holds: " + NameList.of(targets)
+                    + "; correct that key in the file");
         }
     }
 
