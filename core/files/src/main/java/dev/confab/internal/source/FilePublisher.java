@@ -84,6 +84,8 @@ public final class FilePublisher {
     /** The revision of the record when this source first saw the cluster. It takes over from no later publication. */
     private long startRevision = -1;
 
+    private @Nullable CompletableFuture<Outcome> startSync;
+
     /** The question whether the nodes with the published files have closed. Each answer is used once. */
     private @Nullable CompletableFuture<Optional<String>> allClosed;
 
@@ -174,10 +176,10 @@ public final class FilePublisher {
         return status;
     }
 
-    /** Whether it follows that source, and its files are that content or not known. Thread-safe. */
-    public boolean mayHave(String source, String content) {
+    /** Whether it follows that source, and its files are another content or not known. Thread-safe. */
+    public boolean mayHaveOtherThan(String source, String content) {
         String own = id;
-        return !isClosed && options.name().equals(source) && (own == null || own.equals(content));
+        return !isClosed && options.name().equals(source) && (own == null || !own.equals(content));
     }
 
     /** Hands out nothing from now on. Thread-safe. */
@@ -241,9 +243,19 @@ public final class FilePublisher {
         failing = null;
     }
 
+    /** A node is ready with the copy on its disk, which may be older than its start. */
+    private void learnStartRevision() {
+        if (startSync == null || startSync.isCompletedExceptionally()) {
+            startSync = target.sync();
+        }
+        if (startSync.isDone() && !startSync.isCompletedExceptionally()) {
+            startRevision = recordIn(target.state()).revision();
+        }
+    }
+
     private void act(long nowNanos) throws SourceException {
         if (startRevision < 0 && target.isReady()) {
-            startRevision = recordIn(target.state()).revision();
+            learnStartRevision();
         }
         SortedMap<String, String> files = fileDebouncer.settled();
         if (files == null || failing != null || fileDebouncer.isPending() || underWay != null || !target.isReady()) {
@@ -478,7 +490,7 @@ public final class FilePublisher {
             isOpen = true;
         } else if (nowNanos - differsSinceNanos >= timing.patience().toNanos()) {
             if (published.revision() == startRevision && published.replaced().contains(id)) {
-                awaitAllClosed(published, nowNanos - differsSinceNanos, nowNanos);
+                awaitAllClosed(id, published.node(), nowNanos - differsSinceNanos, nowNanos);
             } else {
                 reportBehind("this node was already running when the later files were published");
             }
@@ -486,11 +498,11 @@ public final class FilePublisher {
     }
 
     /** A node that starts with earlier files is behind, or its deployment was rolled back. Only the end of the later nodes tells which. */
-    private void awaitAllClosed(PublicationRecord published, long differsNanos, long nowNanos) {
+    private void awaitAllClosed(String own, String publisher, long differsNanos, long nowNanos) {
         long pauseNanos = Math.max(BACKOFF_LEAST_NANOS, Math.min(differsNanos / 10, ASK_PAUSE_MOST_NANOS));
         if (allClosed == null && nowNanos - askedNanos >= pauseNanos) {
             askedNanos = nowNanos;
-            allClosed = target.askAllClosed(options.name(), published.content(), published.node());
+            allClosed = target.askAllClosed(options.name(), own, publisher);
             allClosed.thenRun(wake); // the answer holds only until a node starts
         }
         if (allClosed != null && allClosed.isDone()) {

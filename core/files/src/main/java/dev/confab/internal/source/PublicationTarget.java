@@ -49,7 +49,7 @@ public interface PublicationTarget {
     CompletableFuture<Outcome> sync();
 
     /**
-     * Asks all nodes whether those with that content of a source have closed in order, its publisher among them.
+     * Asks all nodes whether those with another content of a source than that have closed in order, its publisher among them.
      *
      * @return a future of why that is not certain; empty if it is
      */

@@ -96,6 +96,32 @@ final class RolledBackDeploymentTest {
     }
 
     @Test
+    void shouldTakeOverOnANodeThatStartsWithAnOldCopyFromItsDisk() throws IOException {
+        close(settled(1));
+        State onDisk = village.state();
+        close(settled(2));
+        Village.Node restarted = start(1);
+        restarted.lagsAt = onDisk;
+        restarted.catchesUpBySync = true;
+
+        village.passSeconds(1);
+        restarted.lagsAt = null;
+        village.passSeconds(SETTLED_SECONDS);
+
+        assertThat(published()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldNotTakeOverWhileANodeWithFilesBetweenRuns() throws IOException {
+        deployTwoReleases();
+        close(settled(3));
+
+        settled(1);
+
+        assertThat(published()).isEqualTo(3);
+    }
+
+    @Test
     void shouldTakeOverOnceALeaderAnswersAgain() throws IOException {
         close(deployTwoReleases());
         village.failure = new NoQuorumException("no leader answered", null);

@@ -219,11 +219,13 @@ final class Village {
             return lagsAt == null ? machine.state() : lagsAt;
         }
 
+        boolean catchesUpBySync;
+
         @Override
         public CompletableFuture<Optional<String>> askAllClosed(String source, String content, String publisher) {
             questions++;
             return CompletableFuture.completedFuture(nodes.stream()
-                    .filter(node -> node.isCutOff || node.filePublisher.mayHave(source, content))
+                    .filter(node -> node.isCutOff || node.filePublisher.mayHaveOtherThan(source, content))
                     .map(node -> node.name + " may have them")
                     .findFirst());
         }
@@ -239,6 +241,7 @@ final class Village {
                 return CompletableFuture.failedFuture(new NoQuorumException("no leader answered", null));
             }
             late.clear();
+            lagsAt = catchesUpBySync ? null : lagsAt;
             return CompletableFuture.completedFuture(new Outcome.Unchanged(state().revision()));
         }
 

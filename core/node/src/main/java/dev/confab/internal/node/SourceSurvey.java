@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Asks every application whether the nodes with the published files of a source have closed in order. Thread-safe. */
+/** Asks every application whether the nodes with other files of a source than the asker's have closed in order. Thread-safe. */
 public final class SourceSurvey {
 
     private static final String SUBJECT = "node.source";
@@ -62,7 +62,7 @@ public final class SourceSurvey {
                 doubt = member.id().name() + " stopped answering without closing, and may have the later files";
             }
         }
-        if (own.stream().anyMatch(each -> each.mayHave(source, content))) {
+        if (own.stream().anyMatch(each -> each.mayHaveOtherThan(source, content))) {
             doubt = self + " may still have the later files";
         }
         return WireWriter.create().writeString(doubt).writeBoolean(sawClose).toBytes();
