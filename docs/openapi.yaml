@@ -1682,11 +1682,13 @@ components:
       flagOff: {type: boolean},
       revision: {type: integer, format: int64},
       author: {type: string},
-      taken: {type: array, items: {$ref: '#/components/schemas/TakenValue'}}}}
+      taken: {type: array, items: {$ref: '#/components/schemas/TakenValue'}, description: 'For each key, the last value that may come from a file.'},
+      earlier: {type: array, items: {$ref: '#/components/schemas/TakenValue'}, description: 'The other values that a rollback holds.'}}}
     TakenValue: {type: object, additionalProperties: false, required: [key, values], properties: {
       key: {type: string},
-      values: {$ref: '#/components/schemas/TextsByName', description: 'That key or its list as it was; none if it did not exist. A rollback has a value for each that it held.'},
+      values: {$ref: '#/components/schemas/TextsByName', description: 'That key or its list as it was; none if it did not exist.'},
       offText: {type: string, description: 'The text of a flag that is still off.'},
+      digest: {type: string, description: 'In place of the values of an earlier one.'},
       writer: {type: object, additionalProperties: false, required: [revision, author, withReason, mayMix], description: 'The commit that wrote it, if that is known.', properties: {
         revision: {type: integer, format: int64},
         author: {type: string},

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.confab.Confab;
 import dev.confab.cli.ShopCluster.Ended;
+import dev.confab.internal.emergency.OpenSteps;
+import dev.confab.internal.emergency.StepSearch;
+import dev.confab.internal.node.Node;
+import dev.confab.internal.node.NodeAccess;
 import dev.confab.model.Finding;
 import dev.confab.model.ImportMode;
 import dev.confab.sealing.PublicSealKey;
 import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -151,6 +156,38 @@ final class EmergencyStepsTest {
 
         assertThat(git.write(name + ".yml", "{a: 2, b: 3}").merge(name, "").err())
                 .contains("for a, but not for b");
+    }
+
+    @Test
+    void shouldKeepAFlagOffThatAPutHadSetToFalseBefore() {
+        String file = "flags.x: 'true for 5%; false'";
+        write(FileWay.PLAN, file);
+        succeed("put " + name + " flags.x false");
+        succeed("flag off " + name + " x");
+
+        write(FileWay.PLAN, file);
+        write(FileWay.PLAN, file);
+
+        assertThat(values().get("flags.x")).startsWith("false");
+    }
+
+    @Test
+    void shouldSendOneValueOfAKeyWholeAndItsEarlierOnesAsDigests() {
+        write(FileWay.PLAN, "hosts: [a]");
+        long good = node.sync().join();
+        write(FileWay.PLAN, "hosts: [a, b]");
+        write(FileWay.PLAN, "hosts: [a, c]");
+        succeed("rollback " + name + " --yes --to " + good);
+        Node internal = NodeAccess.CONFAB.get().node(node);
+
+        OpenSteps.Step step = StepSearch.find(
+                        internal.history(), internal.replica().state(), List.of(name), any -> commit -> {})
+                .get(name)
+                .steps()
+                .get(0);
+
+        assertThat(step.taken()).map(OpenSteps.Taken::values).containsExactly(Map.of("hosts[0]", "a", "hosts[1]", "c"));
+        assertThat(step.earlier()).map(OpenSteps.Taken::values).containsExactly(Map.of());
     }
 
     @Test

@@ -27,6 +27,7 @@ final class FileGroups {
     private final KeyGroups groups;
     private final Map<String, Map<String, String>> file;
     private final Map<String, Map<String, String>> present;
+    private final Map<String, String> digests = new HashMap<>(); // of the file, by group
 
     /** Whether a key that the file lacks counts as dropped: it replaces the namespace, or names all present keys. */
     private final boolean isWhole;
@@ -45,7 +46,7 @@ final class FileGroups {
                 new ArrayList<>(List.of(write.present().keySet(), write.file().keySet()));
         open.steps()
                 .forEach(step ->
-                        step.taken().forEach(taken -> sources.add(taken.values().keySet())));
+                        step.all().forEach(taken -> sources.add(taken.values().keySet())));
         this.write = write;
         this.groups = KeyGroups.of(sources);
         this.file = byGroup(write.file());
@@ -57,6 +58,10 @@ final class FileGroups {
         Map<String, String> wanted = in(file, taken.key());
         if (wanted.isEmpty() && !isWhole) {
             return Match.UNNAMED;
+        } else if (taken.digest().isPresent()) {
+            String digest = digests.computeIfAbsent(
+                    groups.of(taken.key()), any -> Long.toHexString(PastValue.digestOf(wanted)));
+            return taken.digest().get().equals(digest) ? Match.SAME : Match.OTHER;
         }
         Map<String, String> bySpelling = new HashMap<>();
         wanted.forEach((key, text) -> bySpelling.put(KeyGroups.uniform(key), text));

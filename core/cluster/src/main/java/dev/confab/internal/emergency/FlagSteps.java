@@ -29,7 +29,9 @@ public final class FlagSteps {
         return commit.changes().stream()
                 .filter(change -> FlagWarnings.isFlag(change.key())
                         && mayBeOff(change.newValue().orElse(null)))
-                .filter(change -> change.oldValue().filter(OffFlags::isOff).isEmpty() || wasTemporary(commit, change))
+                .filter(change -> change.oldValue().filter(OffFlags::isOff).isEmpty()
+                        || change.oldValue().equals(change.newValue())
+                        || wasTemporary(commit, change))
                 .map(KeyStep::key)
                 .findFirst();
     }

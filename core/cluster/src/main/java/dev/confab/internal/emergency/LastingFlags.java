@@ -33,8 +33,8 @@ final class LastingFlags {
             Map<String, String> rules = OffFlags.keptRules(value.value())
                     .map(text -> Map.of(key, text))
                     .orElse(Map.of());
-            Taken taken = new Taken(key, rules, Optional.of(value.value()), Optional.empty());
-            Step step = new Step(true, value.revision(), Optional.empty(), List.of(taken));
+            Taken taken = new Taken(key, rules, Optional.of(value.value()), Optional.empty(), Optional.empty());
+            Step step = new Step(true, value.revision(), Optional.empty(), List.of(taken), List.of());
             if (EndedSteps.isMarkedOff(state, namespace, key)) {
                 withMark.put(EndedSteps.markOf(value.revision(), key), step);
             } else if (!rules.isEmpty()) {

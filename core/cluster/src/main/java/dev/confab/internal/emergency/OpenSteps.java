@@ -3,6 +3,7 @@ package dev.confab.internal.emergency;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The emergency steps of one namespace that no file has ended and nobody has overruled. The API sends them as they are. Immutable.
@@ -18,8 +19,15 @@ public record OpenSteps(List<Step> steps, Optional<String> doubt) {
      * A rollback, an undo or a {@code flag off}.
      *
      * @param author empty if its commit has left the history
+     * @param taken for each key, the last value that may come from a file
+     * @param earlier the other values that a rollback holds; a command of 1.1.0 expects only one of each key
      */
-    public record Step(boolean flagOff, long revision, Optional<String> author, List<Taken> taken) {
+    public record Step(
+            boolean flagOff, long revision, Optional<String> author, List<Taken> taken, List<Taken> earlier) {
+
+        public Stream<Taken> all() {
+            return Stream.concat(taken.stream(), earlier.stream());
+        }
 
         String name() {
             return (flagOff ? "the flag off" : "the rollback")
@@ -28,14 +36,20 @@ public record OpenSteps(List<Step> steps, Optional<String> doubt) {
     }
 
     /**
-     * One value that a step took away: a key in all its spellings, or a list. A rollback has one for each that it had since the target.
+     * One value that a step took away: a key in all its spellings, or a list.
      *
      * @param key one of its keys that the step changed
      * @param values as they were stored; none if the step added it
      * @param offText if a {@code flag off} is still in effect, the flag's text
      * @param writer empty if it is unknown
+     * @param digest stands for the values of an earlier one, unless they are sealed. A long list may have been edited often
      */
-    public record Taken(String key, Map<String, String> values, Optional<String> offText, Optional<Writer> writer) {}
+    public record Taken(
+            String key,
+            Map<String, String> values,
+            Optional<String> offText,
+            Optional<Writer> writer,
+            Optional<String> digest) {}
 
     /**
      * The commit that wrote a value. No commit says whether it came from a file, but those of one pipeline look alike.

@@ -1,8 +1,11 @@
 package dev.confab.internal.emergency;
 
+import dev.confab.internal.emergency.OpenSteps.Step;
 import dev.confab.internal.emergency.OpenSteps.Taken;
 import dev.confab.internal.emergency.OpenSteps.Writer;
+import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.codec.Sha256;
+import dev.confab.internal.state.seal.SealedText;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** One value, a key in all its spellings or a list, while a {@link StepWalk} takes it back through the history. Used by one thread. */
 final class PastValue {
@@ -34,24 +38,71 @@ final class PastValue {
     /** Stands for the texts: the sum of their hashes, less that of the present ones. So a long list costs only its changes. */
     private long hash;
 
-    /** A rollback that changed this value, and collects what it was since the target. */
-    private record Hold(
-            long target,
-            String key,
-            Set<Long> free,
-            Set<String> seen,
-            Map<String, Boolean> isLastHeld,
-            List<Taken> taken) {}
+    /** The same by uniform keys and without the offset, while a rollback holds it. */
+    private long digest;
 
-    void undo(String key, Optional<String> oldText) {
-        String newText = oldText.isPresent() ? texts.put(key, oldText.get()) : texts.remove(key);
-        hash += hash(key, oldText) - hash(key, Optional.ofNullable(newText));
+    /** A rollback that changed this value, and collects what it was since the target. */
+    private final class Hold {
+        final Step step;
+        final long target;
+        final String key;
+        final Set<Long> free = new HashSet<>(written);
+        final Set<String> seen = new HashSet<>();
+        final Map<String, Boolean> isLastHeldByOrigin = new HashMap<>();
+        boolean hasLast;
+
+        Hold(Step step, long target, String key) {
+            this.step = step;
+            this.target = target;
+            this.key = key;
+            free.add(hash);
+        }
+
+        void add(Optional<Writer> writer) {
+            boolean isHeld = !free.contains(hash);
+            String origin = writer.map(Writer::origin).orElse("");
+            Optional<Writer> by = isLastHeldByOrigin.computeIfAbsent(origin, any -> isHeld)
+                    ? writer
+                    : writer.map(Writer::withoutMixture);
+            if (!isHeld || !seen.add(hash + " " + origin)) {
+                return;
+            }
+            boolean isLast = !hasLast && by.map(Writer::mayMix).orElse(true);
+            hasLast |= isLast;
+            (isLast ? step.taken() : step.earlier())
+                    .add(
+                            isLast || texts.values().stream().anyMatch(SealedText::isSealed)
+                                    ? new Taken(key, Map.copyOf(texts), Optional.empty(), by, Optional.empty())
+                                    : new Taken(
+                                            key,
+                                            Map.of(),
+                                            Optional.empty(),
+                                            by,
+                                            Optional.of(Long.toHexString(digest))));
+        }
     }
 
-    private static long hash(String key, Optional<String> text) {
-        return text.map(value -> (key.length() + ":" + key + value).getBytes(StandardCharsets.UTF_8))
-                .map(bytes -> ByteBuffer.wrap(Sha256.digest().digest(bytes)).getLong())
-                .orElse(0L);
+    /** What {@link Taken#digest} has for those values, in any spelling. */
+    static long digestOf(Map<String, String> values) {
+        return values.entrySet().stream()
+                .mapToLong(value -> hash(KeyGroups.uniform(value.getKey()), value.getValue()))
+                .sum();
+    }
+
+    void undo(String key, @Nullable String oldText) {
+        String newText = oldText != null ? texts.put(key, oldText) : texts.remove(key);
+        hash += hash(key, oldText) - hash(key, newText);
+        if (!holds.isEmpty()) {
+            digest += hash(KeyGroups.uniform(key), oldText) - hash(KeyGroups.uniform(key), newText);
+        }
+    }
+
+    private static long hash(String key, @Nullable String text) {
+        return text == null
+                ? 0
+                : ByteBuffer.wrap(Sha256.digest()
+                                .digest((key.length() + ":" + key + text).getBytes(StandardCharsets.UTF_8)))
+                        .getLong();
     }
 
     void markWritten() {
@@ -62,28 +113,16 @@ final class PastValue {
         return written.contains(hash);
     }
 
-    /** Call it before the rollback is undone. From then on, {@link #offer} adds to that list. */
-    void hold(long target, String key, List<Taken> taken) {
-        Set<Long> free = new HashSet<>(written);
-        free.add(hash);
-        holds.add(new Hold(target, key, free, new HashSet<>(), new HashMap<>(), taken));
+    /** Call it before the rollback is undone. From then on, {@link #offer} adds to that step. */
+    void hold(Step rollback, long target, String key) {
+        digest = digestOf(texts);
+        holds.add(new Hold(rollback, target, key));
     }
 
     /** Gives the texts to the rollbacks that went back to before their writer; without a writer, to all that lack their target. */
     void offer(Optional<Writer> writer) {
         holds.removeIf(
                 hold -> writer.filter(known -> known.revision() <= hold.target).isPresent());
-        for (Hold hold : holds) {
-            boolean isHeld = !hold.free.contains(hash);
-            String origin = writer.map(Writer::origin).orElse("");
-            boolean isLastHeld = hold.isLastHeld.computeIfAbsent(origin, any -> isHeld);
-            if (isHeld && hold.seen.add(hash + " " + origin)) {
-                hold.taken.add(new Taken(
-                        hold.key,
-                        Map.copyOf(texts),
-                        Optional.empty(),
-                        isLastHeld ? writer : writer.map(Writer::withoutMixture)));
-            }
-        }
+        holds.forEach(hold -> hold.add(writer));
     }
 }

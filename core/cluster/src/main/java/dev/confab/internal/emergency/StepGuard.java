@@ -101,7 +101,7 @@ public final class StepGuard {
         List<Taken> unknown = new ArrayList<>();
         List<Taken> dropped = new ArrayList<>();
         Map<String, List<Taken>> byKey =
-                step.taken().stream().collect(Collectors.groupingBy(Taken::key, TreeMap::new, Collectors.toList()));
+                step.all().collect(Collectors.groupingBy(Taken::key, TreeMap::new, Collectors.toList()));
         for (List<Taken> values : byKey.values()) {
             Map<Match, List<Taken>> matches = values.stream().collect(Collectors.groupingBy(file::match));
             boolean isHeld = values.get(0).offText().isEmpty();

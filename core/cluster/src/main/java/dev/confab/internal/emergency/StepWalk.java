@@ -68,7 +68,9 @@ final class StepWalk implements Consumer<PastCommit> {
         changed.keySet().forEach(value -> value.offer(writer));
         commit.rollbackTo().ifPresent(target -> addRollback(commit, target, changed));
         changed.keySet().stream().filter(value -> !temporary.contains(value)).forEach(PastValue::markWritten);
-        commit.changes().forEach(change -> valueOf(change.key()).undo(change.key(), change.oldValue()));
+        commit.changes()
+                .forEach(change -> valueOf(change.key())
+                        .undo(change.key(), change.oldValue().orElse(null)));
         switchedOff.filter(key -> isOpen(commit, key)).ifPresent(key -> addFlagOff(commit, key));
         for (KeyStep change : commit.changes()) {
             PastValue value = valueOf(change.key());
@@ -80,7 +82,7 @@ final class StepWalk implements Consumer<PastCommit> {
     /** Returns the open steps, newest first. The history may end before the target of a rollback. */
     List<Step> finish() {
         byGroup.values().forEach(value -> value.offer(Optional.empty()));
-        return Stream.concat(steps.stream().filter(step -> !step.taken().isEmpty()), lasting.steps().stream())
+        return Stream.concat(steps.stream().filter(step -> step.all().findAny().isPresent()), lasting.steps().stream())
                 .toList();
     }
 
@@ -105,11 +107,12 @@ final class StepWalk implements Consumer<PastCommit> {
     }
 
     private void addRollback(PastCommit commit, long target, Map<PastValue, String> changed) {
-        List<Taken> taken = new ArrayList<>();
-        steps.add(new Step(false, commit.revision(), Optional.of(commit.author()), taken));
+        Step step =
+                new Step(false, commit.revision(), Optional.of(commit.author()), new ArrayList<>(), new ArrayList<>());
+        steps.add(step);
         changed.forEach((value, key) -> {
             if (isOpen(commit, key)) {
-                value.hold(target, key, taken);
+                value.hold(step, target, key);
             }
         });
     }
@@ -120,8 +123,8 @@ final class StepWalk implements Consumer<PastCommit> {
         boolean isOverruled =
                 flag.isWrittenAgain() && flag.texts.values().stream().noneMatch(OffFlags::isOff);
         if (!flag.isSwitchedOn && !isOverruled) {
-            Taken taken = new Taken(key, Map.copyOf(flag.texts), offText(flag), Optional.empty());
-            steps.add(new Step(true, commit.revision(), Optional.of(commit.author()), List.of(taken)));
+            Taken taken = new Taken(key, Map.copyOf(flag.texts), offText(flag), Optional.empty(), Optional.empty());
+            steps.add(new Step(true, commit.revision(), Optional.of(commit.author()), List.of(taken), List.of()));
         }
     }
 

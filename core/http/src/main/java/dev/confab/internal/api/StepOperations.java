@@ -56,7 +56,7 @@ final class StepOperations {
         found.values().removeIf(OpenSteps::isEmpty);
         found.values().stream()
                 .flatMap(open -> open.steps().stream())
-                .forEach(step -> step.taken().forEach(taken -> reserve(call, taken.values())));
+                .forEach(step -> step.all().forEach(taken -> reserve(call, taken.values())));
         return new StepsView(found, rotations);
     }
 
