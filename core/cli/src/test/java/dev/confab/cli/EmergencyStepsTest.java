@@ -191,6 +191,19 @@ final class EmergencyStepsTest {
     }
 
     @Test
+    void shouldHoldRulesThatWereRolledBackWhileTheirFlagIsOff() {
+        write(FileWay.PLAN, "{a: 1, flags.x: 'true for 10%; false'}");
+        succeed("flag off " + name + " x");
+        long good = node.sync().join();
+        write(FileWay.PLAN, "{a: 2, flags.x: 'true for 50%; false'}");
+        succeed("rollback " + name + " --yes --to " + good);
+
+        write(FileWay.PLAN, "{a: 2, flags.x: 'true for 50%; false'}");
+
+        assertThat(values()).isEqualTo(Map.of("a", "1", "flags.x", "false; true for 10%; false"));
+    }
+
+    @Test
     void shouldRefuseAFileThatRevertsOneOfTwoMergesAndAdviseAWayWithoutTheBadValue() {
         write(FileWay.PLAN, "{a: 1, b: 1}");
         long good = node.sync().join();

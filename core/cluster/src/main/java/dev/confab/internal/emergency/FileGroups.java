@@ -9,6 +9,7 @@ import dev.confab.internal.state.seal.SealedText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A file and its namespace by {@link KeyGroups}, to compare them with what steps took away. Used by one thread. */
@@ -27,7 +29,8 @@ final class FileGroups {
     private final KeyGroups groups;
     private final Map<String, Map<String, String>> file;
     private final Map<String, Map<String, String>> present;
-    private final Map<String, String> digests = new HashMap<>(); // of the file, by group
+    private final Map<Map<String, String>, String> digests = new IdentityHashMap<>();
+    private final Set<String> offFlags;
 
     /** Whether a key that the file lacks counts as dropped: it replaces the namespace, or names all present keys. */
     private final boolean isWhole;
@@ -51,16 +54,31 @@ final class FileGroups {
         this.groups = KeyGroups.of(sources);
         this.file = byGroup(write.file());
         this.present = byGroup(write.present());
+        this.offFlags = open.steps().stream()
+                .flatMap(step -> step.taken().stream())
+                .filter(taken -> taken.offText().isPresent())
+                .map(taken -> groups.of(taken.key()))
+                .collect(Collectors.toSet());
         this.isWhole = write.isReplacing() || (!file.isEmpty() && file.keySet().containsAll(present.keySet()));
     }
 
+    /** While a flag is off, its file's rules would be stored behind {@code false;}, and a rollback may hold them in that form. */
     Match match(Taken taken) {
         Map<String, String> wanted = in(file, taken.key());
+        Match match = match(taken, wanted);
+        if (match != Match.OTHER || taken.offText().isPresent() || !offFlags.contains(groups.of(taken.key()))) {
+            return match;
+        }
+        Map<String, String> off = new HashMap<>(wanted);
+        off.replaceAll((key, text) -> OffFlags.plainValue(text).isPresent() ? text : OffFlags.switchedOff(text));
+        return match(taken, off) == Match.SAME ? Match.SAME : match;
+    }
+
+    private Match match(Taken taken, Map<String, String> wanted) {
         if (wanted.isEmpty() && !isWhole) {
             return Match.UNNAMED;
         } else if (taken.digest().isPresent()) {
-            String digest = digests.computeIfAbsent(
-                    groups.of(taken.key()), any -> Long.toHexString(PastValue.digestOf(wanted)));
+            String digest = digests.computeIfAbsent(wanted, any -> Long.toHexString(PastValue.digestOf(wanted)));
             return taken.digest().get().equals(digest) ? Match.SAME : Match.OTHER;
         }
         Map<String, String> bySpelling = new HashMap<>();
