@@ -204,6 +204,15 @@ final class EmergencyStepsTest {
     }
 
     @Test
+    void shouldWarnOfARollbackThatSwitchesAPlainFlagOnAgain() {
+        write(FileWay.PLAN, "flags.x: true");
+        long before = node.sync().join();
+        succeed("flag off " + name + " x");
+
+        assertThat(succeed("rollback " + name + " --yes --to " + before).err()).contains("may switch it on again");
+    }
+
+    @Test
     void shouldRefuseAFileThatRevertsOneOfTwoMergesAndAdviseAWayWithoutTheBadValue() {
         write(FileWay.PLAN, "{a: 1, b: 1}");
         long good = node.sync().join();

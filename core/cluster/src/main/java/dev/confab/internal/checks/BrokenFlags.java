@@ -5,6 +5,7 @@ import dev.confab.internal.flags.FlagText;
 import dev.confab.internal.flags.FlagType;
 import dev.confab.internal.flags.Placeholder;
 import dev.confab.internal.layers.LayerList;
+import dev.confab.internal.state.EndedSteps;
 import dev.confab.internal.state.FlagIndex;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.State;
@@ -106,13 +107,14 @@ final class BrokenFlags {
         return List.copyOf(warnings);
     }
 
-    /** Only the prefix shows that somebody switched a flag off: a plain false may be how it began. */
-    private static Optional<String> switchedOn(List<FlagLayers.Stored> earlier, List<FlagLayers.Stored> now) {
+    /** Only the prefix or the mark shows that somebody switched a flag off: a plain false may be how it began. */
+    private Optional<String> switchedOn(List<FlagLayers.Stored> earlier, List<FlagLayers.Stored> now) {
         String text = now.isEmpty() ? null : now.get(0).text();
         return earlier.stream()
                 .findFirst()
-                .filter(old ->
-                        !now.contains(old) && OffFlags.keptRules(old.text()).isPresent())
+                .filter(old -> !now.contains(old)
+                        && (OffFlags.keptRules(old.text()).isPresent()
+                                || EndedSteps.isMarkedOff(trial.before(), old.namespace(), old.key())))
                 .filter(old -> OffFlags.switchesOn(old.key(), old.text(), text))
                 .map(old -> OffFlags.switchedOnWarning(old.namespace(), old.key()));
     }

@@ -206,7 +206,10 @@ public final class StepGuard {
                 kept.stream().flatMap(taken -> taken.writer().stream()).collect(Collectors.toSet());
         boolean isCertain =
                 reverted.stream().flatMap(taken -> taken.writer().stream()).anyMatch(writers::contains);
-        String keys = NameList.of(keysOf(kept));
+        String keys = NameList.of(kept.stream()
+                .flatMap(taken -> file.changedKeys(taken).stream())
+                .distinct()
+                .toList());
         refusals.add(Code.EMERGENCY_STEP.finding("the file of " + namespace + " would undo " + step.name() + " for "
                 + keys
                 + ", but not for " + NameList.of(keysOf(reverted))

@@ -75,7 +75,8 @@ final class RolloutNoteTest {
     private static NodeReport report(Map<String, List<String>> quoted) {
         Map<String, NodeReport.Finding> findings = Map.of("r1", new NodeReport.Finding(KeyUse.NONE, 0, 0, "5", ""));
         return NodeReport.decode(
-                new NodeReport(0, false, NodeReport.Role.FOLLOWER, false, List.of(), findings, quoted).encode());
+                new NodeReport(0, false, NodeReport.Role.FOLLOWER, false, List.of(), findings, quoted, Set.of())
+                        .encode());
     }
 
     private static RolloutNote stored(String note, Set<String> quoted) {
