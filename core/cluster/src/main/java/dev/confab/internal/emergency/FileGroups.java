@@ -29,7 +29,7 @@ final class FileGroups {
     private final KeyGroups groups;
     private final Map<String, Map<String, String>> file;
     private final Map<String, Map<String, String>> present;
-    private final Map<Map<String, String>, String> digests = new IdentityHashMap<>();
+    private final IdentityHashMap<Map<String, String>, String> digests = new IdentityHashMap<>();
     private final Set<String> offFlags;
 
     /** Whether a key that the file lacks counts as dropped: it replaces the namespace, or names all present keys. */
