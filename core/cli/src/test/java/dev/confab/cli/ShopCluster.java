@@ -9,6 +9,7 @@ import dev.confab.access.Right;
 import dev.confab.cli.client.HttpEndpoint;
 import dev.confab.cli.client.UrlSettings;
 import dev.confab.fixtures.FreePorts;
+import dev.confab.history.HistoryOptions;
 import dev.confab.http.HttpApi;
 import dev.confab.internal.client.Destination;
 import dev.confab.testing.Members;
@@ -80,6 +81,10 @@ final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationCon
     record Nodes(Path home, List<String> addresses, List<String> apis, List<Confab> all) implements AutoCloseable {
 
         static Nodes start(int count) {
+            return start(count, HistoryOptions.DEFAULT);
+        }
+
+        static Nodes start(int count, HistoryOptions history) {
             try {
                 Path home = Files.createTempDirectory("confab-cli");
                 List<String> free = FreePorts.addresses(2 * count);
@@ -87,7 +92,7 @@ final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationCon
                 Nodes nodes =
                         new Nodes(home, free.subList(0, count), free.subList(count, 2 * count), new ArrayList<>());
                 for (int i = 0; i < count; i++) {
-                    nodes.startNode(i);
+                    nodes.startNode(i, history);
                 }
                 Members.awaitFounded(nodes.all());
                 return nodes;
@@ -103,6 +108,10 @@ final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationCon
 
         /** Starts the node of that address, also again after it was closed. */
         Confab startNode(int index) {
+            return startNode(index, HistoryOptions.DEFAULT);
+        }
+
+        private Confab startNode(int index, HistoryOptions history) {
             String name = "orders-" + (index + 1);
             Confab node = Confab.start(ConfabOptions.builder()
                     .cluster(name())
@@ -112,6 +121,7 @@ final class ShopCluster implements BeforeAllCallback, ClassTemplateInvocationCon
                     .httpApi(HttpApi.on(apis.get(index))
                             .token(LOGIN, home.resolve("token"), Right.SCHEMA, Grant.EVERYTHING))
                     .dataDirectory(home.resolve(name))
+                    .history(history)
                     .durability(Durability.PROCESS)
                     .electionTimeout(Duration.ofSeconds(2)) // a busy machine is no reason to elect another leader
                     .build());
