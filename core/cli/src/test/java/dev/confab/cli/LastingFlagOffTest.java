@@ -95,6 +95,29 @@ final class LastingFlagOffTest {
 
     @Test
     void shouldKeepAFlagOffThatGetsOtherRulesAndAnotherSpellingAfterItsCommitIsGone() {
+        switchOffAndLoseItsCommit();
+
+        merge("flags.newPay: '" + RULES + "'");
+        merge("flags.newPay: '" + RULES + "'");
+
+        assertThat(values()).isEqualTo(Map.of("flags.newPay", "false; " + RULES));
+    }
+
+    @Test
+    void shouldKeepAFlagOffWhoseRulesWereRolledBackAfterItsCommitIsGone() {
+        switchOffAndLoseItsCommit();
+        merge("flags.new-pay: '" + RULES + "'");
+        long good = node.sync().join();
+        merge("flags.new-pay: 'true if id = u2; false'");
+        succeed("rollback " + name + " --yes --to " + good);
+
+        merge("flags.new-pay: true");
+        merge("flags.new-pay: true");
+
+        assertThat(values()).isEqualTo(Map.of("flags.new-pay", "false; " + RULES));
+    }
+
+    private void switchOffAndLoseItsCommit() {
         use(withShortHistory, git.home());
         switchOff();
         long off = node.sync().join();
@@ -103,11 +126,6 @@ final class LastingFlagOffTest {
             return node.map(name).history(HistoryRange.last(1000)).commits().stream()
                     .allMatch(commit -> commit.revision() > off);
         });
-
-        merge("flags.newPay: '" + RULES + "'");
-        merge("flags.newPay: '" + RULES + "'");
-
-        assertThat(values()).isEqualTo(Map.of("flags.newPay", "false; " + RULES));
     }
 
     @Test

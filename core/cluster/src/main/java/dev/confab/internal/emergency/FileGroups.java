@@ -66,7 +66,7 @@ final class FileGroups {
     Match match(Taken taken) {
         Map<String, String> wanted = in(file, taken.key());
         Match match = match(taken, wanted);
-        if (match != Match.OTHER || taken.offText().isPresent() || !offFlags.contains(groups.of(taken.key()))) {
+        if (match != Match.OTHER || taken.offText().isPresent() || !isSwitchedOff(taken.key())) {
             return match;
         }
         Map<String, String> off = new HashMap<>(wanted);
@@ -99,6 +99,11 @@ final class FileGroups {
             match = stored.isEmpty() ? Match.UNKNOWN : match;
         }
         return match;
+    }
+
+    /** Whether a {@code flag off} of that key is in effect. */
+    boolean isSwitchedOff(String key) {
+        return offFlags.contains(groups.of(key));
     }
 
     /** Sealed texts are compared as they are, and plaintext with plaintext. */

@@ -184,12 +184,17 @@ public final class StepGuard {
                 .toList();
     }
 
+    /** A flag that is off may have the revision of a rollback, so the mark for its key would end its flag off too. */
     private void end(Step step, List<String> keys, int allKeys) {
-        endedKeys.addAll(keys);
-        if (keys.size() > 1 && keys.size() == allKeys) {
+        List<String> named = keys.stream()
+                .filter(key -> step.flagOff() || !file.isSwitchedOff(key))
+                .toList();
+        if (keys.size() == allKeys && (keys.size() > 1 || named.size() < keys.size())) {
+            endedKeys.addAll(keys);
             ends.add(EndedSteps.markOf(step.revision()));
         } else {
-            keys.forEach(key -> ends.add(EndedSteps.markOf(step.revision(), key)));
+            endedKeys.addAll(named);
+            named.forEach(key -> ends.add(EndedSteps.markOf(step.revision(), key)));
         }
     }
 

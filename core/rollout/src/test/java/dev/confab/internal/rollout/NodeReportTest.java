@@ -53,10 +53,10 @@ final class NodeReportTest {
         NodeReport.Finding slower = REPORT.about("r2").pending(RequestCoverage.SLOWER, "figures");
         byte[] bytes =
                 new NodeReport(7, false, NodeReport.Role.FOLLOWER, false, List.of(), Map.of("r2", slower)).encode();
-        byte[] withoutLastPart = Arrays.copyOf(bytes, bytes.length - 1);
+        byte[] withoutNewParts = Arrays.copyOf(bytes, bytes.length - 2);
 
         assertThat(NodeReport.decode(bytes).about("r2")).isEqualTo(slower);
-        assertThat(NodeReport.decode(withoutLastPart).about("r2")).isEqualTo(slower.with(RequestCoverage.MOSTLY_BAD));
+        assertThat(NodeReport.decode(withoutNewParts).about("r2")).isEqualTo(slower.with(RequestCoverage.MOSTLY_BAD));
     }
 
     @Test
