@@ -62,7 +62,9 @@ final class ParentRulesTest {
                         .join()
                         .outcome()
                         .warnings())
-                .containsExactly(TOO_LARGE);
+                .containsExactly(
+                        TOO_LARGE,
+                        "the temporary value of size in " + APP + " is replaced by what the file says, permanently");
         assertThat(app.rollback().to(large).commit().join().warnings()).containsExactly(TOO_LARGE);
         assertThat(warnings(put("size", "50"))).isEmpty();
         assertThat(confab.rollout()
