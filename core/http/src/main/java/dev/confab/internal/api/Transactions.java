@@ -28,6 +28,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Writes of single keys, and transactions. */
 public final class Transactions {
@@ -111,12 +112,12 @@ public final class Transactions {
     private static Record run(Call call, Write write, List<Consumer<Transaction>> parts, List<ChangeBody> changes) {
         Predicate<Throwable> isStoppedSwitch =
                 failure -> failure instanceof BreakingWriteException && FlagSwitchOperation.isSwitch(call, changes);
-        Author unchecked = AuthorAccess.AUTHOR.get().forUndo(call.author());
+        Supplier<Author> unchecked = () -> AuthorAccess.AUTHOR.get().forUndo(call.author());
         if (write.isDryRun()) {
             DryRun dryRun = transaction(call.author(), parts, List.of()).dryRun();
             return write.dryRunAnswer(
                     dryRun.failure().filter(isStoppedSwitch).isPresent()
-                            ? transaction(unchecked, parts, List.of()).dryRun()
+                            ? transaction(unchecked.get(), parts, List.of()).dryRun()
                             : dryRun);
         }
         return write.answer(withFlagMarks(call, changes, marks -> {
@@ -127,7 +128,7 @@ public final class Transactions {
                 if (!isStoppedSwitch.test(Failures.unwrap(e))) {
                     throw e;
                 }
-                return transaction(unchecked, parts, marks).commit().join();
+                return transaction(unchecked.get(), parts, marks).commit().join();
             }
         }));
     }
