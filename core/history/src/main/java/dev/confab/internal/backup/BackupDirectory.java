@@ -5,6 +5,7 @@ import dev.confab.internal.history.BackupFile;
 import dev.confab.internal.text.ShellLine;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -184,6 +185,22 @@ public final class BackupDirectory implements AutoCloseable {
                 .findFirst();
     }
 
+    /** The {@link #lastFull} one that can be read, after the newer ones that cannot. */
+    private List<StoredBackup> possiblyLastFull(Listing listing, long generation) {
+        List<StoredBackup> found = new ArrayList<>();
+        for (StoredBackup backup : listing.newestFirst()) {
+            try {
+                if (backup.generation() <= generation && hasHistory(backup)) {
+                    found.add(backup);
+                    break;
+                }
+            } catch (UncheckedIOException unreadable) {
+                found.add(backup);
+            }
+        }
+        return found;
+    }
+
     StoredBackup write(long generation, Backup backup, Instant now, Upload upload) throws IOException {
         long revision = backup.state().revision();
         String name = names.backup(generation, revision, now);
@@ -204,10 +221,13 @@ public final class BackupDirectory implements AutoCloseable {
         List<StoredBackup> backups = new ArrayList<>(listing.backups());
         if (backups.size() > BackupRetention.BACKUPS_MAX) {
             // This generation may have begun without the history.
-            StoredBackup spared = lastFull(listing, generation - 1).orElse(null);
-            for (StoredBackup surplus : BackupRetention.surplus(listing.newestFirst(), spared)) {
-                store.delete(surplus.name());
-                backups.remove(surplus);
+            List<StoredBackup> spared = possiblyLastFull(listing, generation - 1);
+            for (StoredBackup surplus :
+                    BackupRetention.surplus(listing.newestFirst(), spared.isEmpty() ? null : spared.get(0))) {
+                if (!spared.contains(surplus)) {
+                    store.delete(surplus.name());
+                    backups.remove(surplus);
+                }
             }
         }
         backups.forEach(backup -> store.tighten(backup.name()));

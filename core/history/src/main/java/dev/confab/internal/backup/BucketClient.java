@@ -95,7 +95,7 @@ final class BucketClient {
                     ? ""
                     : Objects.requireNonNullElse(e.awsErrorDetails().errorCode(), "");
             throw new IOException(server + " answers " + e.statusCode() + (code.matches("\\w{1,64}") ? " " + code : "")
-                    + toStore.note() + "; " + advice(e.statusCode()));
+                    + toStore.note() + "; " + advice(e.statusCode(), code));
         } catch (CancellationException e) {
             Optional.ofNullable(connection.get()).ifPresent(HttpURLConnection::disconnect);
             throw e;
@@ -145,7 +145,11 @@ final class BucketClient {
         connection.remove();
     }
 
-    private static String advice(int status) {
+    private static String advice(int status, String code) {
+        if (code.equals("InvalidObjectState")) {
+            return "the object is in Glacier Flexible Retrieval, Glacier Deep Archive or an archive tier of Intelligent-Tiering;"
+                    + " bring it back with aws s3api restore-object, and let no lifecycle rule archive this prefix";
+        }
         return switch (status) {
             case 301, 307, 400 -> "check AWS_REGION or ?region=, the endpoint, ?sse= and the credentials";
             case 401, 403 ->

@@ -3,6 +3,7 @@ package dev.confab.internal.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.confab.internal.history.BackupFile;
 import dev.confab.internal.state.State;
 import dev.confab.testing.FakeS3;
 import dev.confab.testing.TestS3;
@@ -12,7 +13,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -73,6 +77,31 @@ final class BucketStoreTest extends BackupStoreContract {
         s3.cutsDownloads = true;
 
         assertThatThrownBy(() -> read("a")).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void shouldKeepBackupsThatCannotBeReadAndPruneTheOthers() throws IOException {
+        BackupNames names = new BackupNames("shop");
+        store.create(names.marker());
+        List<String> unread = List.of(names.backup(1, 2, Instant.EPOCH), names.backup(1, 3, Instant.EPOCH));
+        for (String name : unread) {
+            store.create(name);
+            s3.archived.add(name);
+        }
+        for (int revision = 1; revision <= 15; revision++) {
+            store.create(names.backup(2, revision, Instant.EPOCH.plus(Duration.ofDays(revision))));
+        }
+        BackupDirectory directory = new BackupDirectory(location, store, "shop", new Random(1), BackupFile.TEMPORARY);
+
+        directory.prune(2);
+
+        assertThat(directory.list().backups())
+                .map(StoredBackup::name)
+                .containsAll(unread)
+                .hasSize(BackupRetention.BACKUPS_MAX + 1);
+        assertThatThrownBy(() -> read(unread.get(0)))
+                .hasMessageContainingAll("403 InvalidObjectState", "Glacier Deep Archive")
+                .hasMessageNotContaining("credentials");
     }
 
     @Test
