@@ -180,6 +180,28 @@ final class VotersTest {
                 .hasMessageContaining("node " + heir + " leads, and a leader keeps its vote: let another lead first");
     }
 
+    @Test
+    @Execution(CONCURRENT)
+    void shouldLeaveTheMajorityWithTheSeedsInARollingRestart() {
+        patience = Duration.ofMinutes(5);
+        cluster = TestCluster.of(home, 3)
+                .tuned(options -> options.voterPatience(patience))
+                .startAll();
+        Confab laptop = guest("laptop-ann", true);
+        guest("laptop-bob", true);
+        guests.forEach(this::awaitHeard);
+
+        for (int restart = 0; restart < 6; restart++) {
+            cluster.stop(restart % 3);
+            cluster.start(restart % 3).awaitReady(TestCluster.PATIENCE);
+        }
+
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(voters(laptop))
+                        .filteredOn(name -> name.startsWith("node-"))
+                        .hasSizeGreaterThan(1));
+    }
+
     /** Proves that nodes know from their disks whether they vote, and with whom: the last ones vote that are no seeds. */
     @Test
     @Execution(CONCURRENT)

@@ -17,11 +17,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -110,8 +108,7 @@ public final class ClosedVoters {
             return ShrinkPolicy.NONE;
         }
         return new ShrinkPolicy(
-                select(List.copyOf(closedIncarnations.keySet()), this::isClosed),
-                select(voters().voting(), this::isSeed),
+                closedIncarnations.keySet().stream().filter(this::isClosed).collect(Collectors.toSet()),
                 nanoTime.getAsLong() - lastNoticeNanos >= SPARE_MAX.toNanos());
     }
 
@@ -163,7 +160,7 @@ public final class ClosedVoters {
     }
 
     /** Founders count too, since a list may have them under another host name. So does this node if it has no list. */
-    private boolean isSeed(VoterId id) {
+    boolean isSeed(VoterId id) {
         NodeOptions options = context.options();
         return (id.equals(lifecycle.self()) && options.seeds().isEmpty())
                 || isFounder(id)
@@ -189,9 +186,5 @@ public final class ClosedVoters {
     private Voters voters() {
         Ledger own = lifecycle.ledger();
         return own == null ? Voters.NONE : own.voters();
-    }
-
-    private static Set<VoterId> select(List<VoterId> ids, Predicate<VoterId> which) {
-        return ids.stream().filter(which).collect(Collectors.toSet());
     }
 }

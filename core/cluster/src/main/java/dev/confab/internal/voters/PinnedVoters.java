@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * The nodes that an operator has promoted or demoted, which {@link VoterSpread} leaves alone. They are in the replicated state, so that
+ * The nodes that an operator has promoted or demoted, which {@link VoterSpread} leaves alone and {@link VoterPolicy} asks first or last. They are in the replicated state, so that
  * every later leader knows them. Confined to the node loop.
  */
 record PinnedVoters(NodeContext context, Random random) {
@@ -72,10 +72,7 @@ record PinnedVoters(NodeContext context, Random random) {
         MemberView node = context.gossip().members().get(request.node());
         return (request.kind() == VoterChangeRequest.Kind.PROMOTE || request.kind() == VoterChangeRequest.Kind.DEMOTE)
                 && context.options().nodeMetadata().isApplication()
-                && (node == null || node.member().nodeMetadata().isApplication())
-                && context.gossip().applications().stream()
-                        .anyMatch(
-                                any -> Location.of(any.member().nodeMetadata()).isKnown());
+                && (node == null || node.member().nodeMetadata().isApplication());
     }
 
     private static Command command(State state, VoterChangeRequest request) {

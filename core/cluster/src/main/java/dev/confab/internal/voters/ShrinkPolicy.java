@@ -13,12 +13,11 @@ import java.util.Set;
  * nothing. Immutable.
  *
  * @param closed the nodes that are no seeds, and are closing or have closed in order; see {@link ClosedVoters}
- * @param seeds the voters that are seeds
  * @param isUrgent whether there is no more time to move a vote to a spare node
  */
-record ShrinkPolicy(Set<VoterId> closed, Set<VoterId> seeds, boolean isUrgent) {
+record ShrinkPolicy(Set<VoterId> closed, boolean isUrgent) {
 
-    static final ShrinkPolicy NONE = new ShrinkPolicy(Set.of(), Set.of(), false);
+    static final ShrinkPolicy NONE = new ShrinkPolicy(Set.of(), false);
 
     /**
      * The voter to remove next. The one that waits for the leader goes last, since the majority needs it until then.
@@ -51,7 +50,7 @@ record ShrinkPolicy(Set<VoterId> closed, Set<VoterId> seeds, boolean isUrgent) {
     /** Without a running seed the cluster would shrink to whichever node happens to close last. */
     private boolean isClosingBesideASeed(Situation now) {
         return now.leaving().stream().anyMatch(closed::contains)
-                && staying(now).stream().anyMatch(seeds::contains);
+                && staying(now).stream().anyMatch(now.seeds()::contains);
     }
 
     private List<VoterId> staying(Situation now) {

@@ -66,6 +66,7 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
      * @param pinned the nodes that an operator has promoted or demoted
      * @param location the leader's
      * @param withBackups the nodes that are known to have backups; the leader may be one
+     * @param seeds the nodes that {@linkplain ClosedVoters#isSeed count as seeds}; the leader may be one
      */
     record Situation(
             VoterId self,
@@ -79,7 +80,8 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
             Set<PeerId> inRollouts,
             PinnedVoters.Pins pinned,
             Location location,
-            Set<VoterId> withBackups) {
+            Set<VoterId> withBackups,
+            Set<VoterId> seeds) {
 
         Optional<Peer> peer(VoterId id) {
             return peers.stream().filter(peer -> peer.id().equals(id)).findFirst();
@@ -118,7 +120,19 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
 
         private Situation with(List<Peer> nodes, Set<VoterId> go, Set<VoterId> come, Set<PeerId> holders) {
             return new Situation(
-                    self, voters, unchanged, caughtUp, late, nodes, go, come, holders, pinned, location, withBackups);
+                    self,
+                    voters,
+                    unchanged,
+                    caughtUp,
+                    late,
+                    nodes,
+                    go,
+                    come,
+                    holders,
+                    pinned,
+                    location,
+                    withBackups,
+                    seeds);
         }
 
         /** Whether other nodes have backups, and that one is not known to. */
@@ -295,14 +309,40 @@ record VoterPolicy(int target, Duration patience, boolean mayTakeHolders) {
     private Optional<VoterId> best(Situation now, List<VoterId> dead, List<VoterId> leaving) {
         Set<VoterId> going = Stream.concat(dead.stream(), leaving.stream()).collect(Collectors.toSet());
         List<Location> others = now.locationsWithout(going);
-        return candidates(now, wanted(now)).min(preference(now, peer -> others)).map(Peer::id);
+        Comparator<Peer> order = preference(now, peer -> others);
+        Optional<Peer> needed = neededSeed(now, going);
+        return candidates(now, wanted(now))
+                .min(order)
+                .filter(peer -> now.seeds().contains(peer.id())
+                        || needed.filter(seed -> order.compare(seed, peer) < 0).isEmpty())
+                .map(Peer::id);
     }
 
-    /** The best voter first: one that has backups, stays, and is farthest from the others. */
+    /**
+     * The closing seed without which the seeds lose their majority, if the group can do without it for a restart. It keeps its vote from a
+     * worse node, since the seed that was restarted before it may be unable to take that vote yet.
+     */
+    private static Optional<Peer> neededSeed(Situation now, Set<VoterId> going) {
+        List<VoterId> voting = now.voters().voting();
+        boolean isNeeded = going.size() == 1
+                && voting.size() > 2
+                && wanted(now).isEmpty()
+                && otherVoters(now).allMatch(now::isThere)
+                && voting.stream().filter(now.seeds()::contains).count() == voting.size() / 2 + 1;
+        return going.stream()
+                .filter(id -> isNeeded && now.seeds().contains(id))
+                .findFirst()
+                .flatMap(now::peer);
+    }
+
+    /** The best voter first: one that has backups, stays, is farthest from the others, and was promoted or is a seed. */
     static Comparator<Peer> preference(Situation now, Function<Peer, List<Location>> others) {
         return Comparator.comparing((Peer peer) -> now.lacksBackups(peer.id()))
                 .thenComparing(Peer::isEphemeral)
+                .thenComparing(peer -> now.pinned().isDemoted(peer.id()))
                 .thenComparingLong(peer -> peer.location().overlap(others.apply(peer)))
+                .thenComparing(peer -> !now.pinned().isPromoted(peer.id()))
+                .thenComparing(peer -> !now.seeds().contains(peer.id()))
                 .thenComparing(Peer::id);
     }
 

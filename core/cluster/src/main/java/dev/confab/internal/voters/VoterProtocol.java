@@ -122,6 +122,7 @@ public final class VoterProtocol implements Steppable {
                 Location.of(options.nodeMetadata()),
                 policy,
                 closedVoters::policy,
+                id -> !options.isReplaceable() && closedVoters.isSeed(id),
                 this::others,
                 inRollouts,
                 (id, voters) -> invite(id, voters, SHORT),

@@ -22,6 +22,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,7 @@ final class VoterReconciler {
     private final Location location;
     private final Supplier<VoterPolicy> policy;
     private final Supplier<ShrinkPolicy> shrinkPolicy;
+    private final Predicate<VoterId> isSeed;
     private final Supplier<List<VoterPolicy.Peer>> otherNodes;
     private final Supplier<Set<PeerId>> inRollouts;
     private final BiFunction<VoterId, Voters, CompletableFuture<Optional<String>>> invite;
@@ -82,6 +84,7 @@ final class VoterReconciler {
             Location location,
             Supplier<VoterPolicy> policy,
             Supplier<ShrinkPolicy> shrinkPolicy,
+            Predicate<VoterId> isSeed,
             Supplier<List<VoterPolicy.Peer>> otherNodes,
             Supplier<Set<PeerId>> inRollouts,
             BiFunction<VoterId, Voters, CompletableFuture<Optional<String>>> invite,
@@ -97,6 +100,7 @@ final class VoterReconciler {
         this.location = location;
         this.policy = policy;
         this.shrinkPolicy = shrinkPolicy;
+        this.isSeed = isSeed;
         this.otherNodes = otherNodes;
         this.inRollouts = inRollouts;
         this.invite = invite;
@@ -399,7 +403,10 @@ final class VoterReconciler {
                 inRollouts.get(),
                 pinned.get(),
                 location,
-                backups.update(self.get(), membersFirst, nowNanos));
+                backups.update(self.get(), membersFirst, nowNanos),
+                Stream.concat(Stream.of(self.get()), peers.stream().map(VoterPolicy.Peer::id))
+                        .filter(isSeed)
+                        .collect(Collectors.toSet()));
     }
 
     private void giveUp(VoterId late, long nowNanos) {

@@ -204,6 +204,7 @@ final class ClosingPolicySimulationTest {
                     holders,
                     PinnedVoters.Pins.NONE,
                     Location.UNKNOWN,
+                    Set.of(),
                     Set.of());
         }
 

@@ -193,6 +193,7 @@ final class ClosingReconcilerTest {
                 holders,
                 PinnedVoters.Pins.NONE,
                 Location.UNKNOWN,
+                Set.of(),
                 Set.of());
         assertThat(closingReconciler.step(ledger, 3, now)).isNotCompletedExceptionally();
     }

@@ -108,10 +108,8 @@ final class ShrinkPolicyTest {
         hasClosed("a");
         isClosing("b");
 
-        assertThat(new ShrinkPolicy(closed, seeds, false).next(situation(), true))
-                .isEmpty();
-        assertThat(new ShrinkPolicy(closed, seeds, true).next(situation(), true))
-                .contains(id("a"));
+        assertThat(new ShrinkPolicy(closed, false).next(situation(), true)).isEmpty();
+        assertThat(new ShrinkPolicy(closed, true).next(situation(), true)).contains(id("a"));
     }
 
     @Test
@@ -119,7 +117,7 @@ final class ShrinkPolicyTest {
         leader = id("a");
         closed.add(leader);
         isClosing("b");
-        ShrinkPolicy policy = new ShrinkPolicy(closed, seeds, true);
+        ShrinkPolicy policy = new ShrinkPolicy(closed, true);
         assertThat(next()).isEmpty();
         assertThat(policy.needsOtherLeader(situation())).isTrue();
 
@@ -139,7 +137,7 @@ final class ShrinkPolicyTest {
     }
 
     private Optional<VoterId> next() {
-        return new ShrinkPolicy(closed, seeds, false).next(situation(), false);
+        return new ShrinkPolicy(closed, false).next(situation(), false);
     }
 
     private Situation situation() {
@@ -159,6 +157,7 @@ final class ShrinkPolicyTest {
                 Set.of(),
                 PinnedVoters.Pins.NONE,
                 Location.UNKNOWN,
-                Set.of());
+                Set.of(),
+                seeds);
     }
 }

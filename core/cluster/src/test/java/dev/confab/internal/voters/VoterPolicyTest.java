@@ -11,8 +11,10 @@ import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +27,8 @@ final class VoterPolicyTest {
     private static final Duration NOW = Duration.ZERO;
     private static final Duration AWAY = Duration.ofNanos(1);
 
+    private final Map<String, String> pins = new HashMap<>();
+    private final Set<VoterId> seeds = new HashSet<>();
     private final List<Voters.Seat> seats = new ArrayList<>();
     private final List<VoterPolicy.Peer> peers = new ArrayList<>();
     private final Set<VoterId> caughtUp = new HashSet<>();
@@ -248,6 +252,48 @@ final class VoterPolicyTest {
     }
 
     @Test
+    void shouldChooseASeedUnlessLabelsOrAnOperatorSayOtherwise() {
+        sees("b", NOW, "north");
+        sees("c", PATIENCE);
+        sees("d", NOW, "north");
+        sees("s", NOW, "north");
+        seeds.add(id("s"));
+        assertThat(next()).contains(new Add(id("s")));
+
+        pins.put("s", "demote");
+        assertThat(next()).contains(new Add(id("d")));
+
+        pins.clear();
+        pins.put("d", "promote");
+        assertThat(next()).contains(new Add(id("d")));
+
+        pins.clear();
+        sees("t", NOW, "south");
+        assertThat(next()).contains(new Add(id("t")));
+    }
+
+    @Test
+    void shouldLetAClosingSeedKeepTheVoteThatTheSeedsNeedForTheirMajority() {
+        sees("b", NOW);
+        sees("c", NOW);
+        sees("d", NOW);
+        leaving.add(id("c"));
+        seeds.addAll(List.of(id("a"), id("b"), id("c")));
+        assertThat(next()).contains(new Add(id("d")));
+
+        seeds.remove(id("b"));
+        assertThat(next()).isEmpty();
+
+        pins.put("d", "promote");
+        assertThat(next()).contains(new Add(id("d")));
+
+        pins.clear();
+        peers.remove(0);
+        sees("b", Duration.ofSeconds(1));
+        assertThat(next()).as("the group cannot do without it").contains(new Add(id("d")));
+    }
+
+    @Test
     void shouldNotChooseANodeThatSaidThatItCannot() {
         sees("b", NOW);
         sees("c", PATIENCE);
@@ -397,9 +443,10 @@ final class VoterPolicyTest {
                 leaving,
                 wanted,
                 inRollouts,
-                PinnedVoters.Pins.NONE,
+                new PinnedVoters.Pins(pins),
                 new Location("", "north", ""),
-                withBackups);
+                withBackups,
+                seeds);
     }
 
     private void votes(String name) {

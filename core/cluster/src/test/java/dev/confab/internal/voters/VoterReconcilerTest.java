@@ -30,6 +30,7 @@ final class VoterReconcilerTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final long TICK_NANOS = Duration.ofSeconds(20).toNanos();
 
+    private final Set<VoterId> seeds = new HashSet<>();
     private final FakeLedger ledger = new FakeLedger(FakeLedger.voting(1, "a", "b", "c"));
     private final List<VoterId> invited = new ArrayList<>();
     private final List<VoterPolicy.Peer> sights =
@@ -44,6 +45,7 @@ final class VoterReconcilerTest {
             Location.UNKNOWN,
             () -> new VoterPolicy(3, PATIENCE, false),
             () -> shrinkPolicy,
+            seeds::contains,
             () -> sights,
             () -> inRollouts,
             (id, voters) -> {
@@ -118,8 +120,8 @@ final class VoterReconcilerTest {
         beginAnew(id -> consent());
         ledger.voters = FakeLedger.voting(2, "a", "b");
         sights.remove(1);
-        shrinkPolicy =
-                new ShrinkPolicy(Set.of(FakeLedger.id("b"), FakeLedger.id("d")), Set.of(FakeLedger.id("a")), false);
+        shrinkPolicy = new ShrinkPolicy(Set.of(FakeLedger.id("b"), FakeLedger.id("d")), false);
+        seeds.add(FakeLedger.id("a"));
 
         CompletableFuture<Void> released = release("b");
         tick();
@@ -134,8 +136,8 @@ final class VoterReconcilerTest {
         beginAnew(id -> consent());
         sights.remove(2);
         sights.set(1, sight("c", Duration.ZERO));
-        shrinkPolicy =
-                new ShrinkPolicy(Set.of(FakeLedger.id("a"), FakeLedger.id("b")), Set.of(FakeLedger.id("c")), false);
+        shrinkPolicy = new ShrinkPolicy(Set.of(FakeLedger.id("a"), FakeLedger.id("b")), false);
+        seeds.add(FakeLedger.id("c"));
 
         CompletableFuture<Void> released = release("b");
         tick();

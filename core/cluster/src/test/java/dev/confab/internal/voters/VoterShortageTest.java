@@ -106,6 +106,7 @@ final class VoterShortageTest {
                 inRollouts,
                 PinnedVoters.Pins.NONE,
                 Location.UNKNOWN,
+                Set.of(),
                 Set.of());
         for (int i = 0; i < time.toSeconds(); i++) {
             nowNanos += Duration.ofSeconds(1).toNanos();

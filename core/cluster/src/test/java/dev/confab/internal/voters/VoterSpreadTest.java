@@ -193,6 +193,7 @@ final class VoterSpreadTest {
                     locationOf(name),
                     () -> new VoterPolicy(target, Duration.ofSeconds(PATIENCE), false),
                     () -> ShrinkPolicy.NONE,
+                    id -> false,
                     this::sights,
                     () -> holders,
                     (id, group) -> CompletableFuture.completedFuture(Optional.empty()),
