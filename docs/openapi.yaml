@@ -733,6 +733,17 @@ paths:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Revocation'}}},
           headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/token-files:
+    parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
+                 {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
+    get:
+      operationId: listTokenFiles
+      summary: Asks all nodes for their token files within some prefixes. Needs READ on everything.
+      parameters: [{name: in, in: query, schema: {type: array, items: {type: string}}, description: The prefixes.}]
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/TokenFiles'}}},
+          headers: {Confab-Position: {$ref: '#/components/headers/Position'}, Confab-Connection: {$ref: '#/components/headers/Connection'}}}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/client-tokens:
     parameters: [{$ref: '#/components/parameters/atLeast'}, {$ref: '#/components/parameters/timeout'},
                  {$ref: '#/components/parameters/masked'}, {$ref: '#/components/parameters/reveal'}, {$ref: '#/components/parameters/revealIn'}]
@@ -1588,6 +1599,9 @@ components:
       expires: {type: string, format: date-time},
       granted: {type: array, items: {$ref: '#/components/schemas/ExactRead'}},
       missing: {type: array, items: {$ref: '#/components/schemas/ExactRead'}, description: 'The administrators of these layers must grant them.'}}}
+    TokenFiles: {type: object, additionalProperties: false, required: [files, silent], properties: {
+      files: {$ref: '#/components/schemas/Texts', description: 'Each with its token name and node; at most 100 of a node.'},
+      silent: {$ref: '#/components/schemas/Texts', description: 'The nodes that did not answer, also stopped voters and vanished nodes.'}}}
     ClientTokens: {type: object, additionalProperties: false, required: [tokens], properties: {
       unchecked: {type: array, items: {type: string}, description: Why instances may be missing.},
       tokens: {type: array, items: {$ref: '#/components/schemas/ClientToken'}}}}

@@ -255,9 +255,9 @@ final class AccessCommandsTest {
 
         assertThat(revoked.out()).startsWith("committed");
         assertThat(revoked.err())
-                .contains("remains: user:carol has READ on left\n", "group:ops has ADMIN", "pending change left/a:k")
-                .doesNotContain("had no grant");
-        assertThat(again.err()).contains("user:carol had no grant for exactly left/a");
+                .contains("remains: user:carol has READ on left\n", "group:ops has ADMIN", "pending change left/a:k");
+        assertThat(again.exitCode()).isZero();
+        assertThat(again.out()).startsWith("unchanged");
     }
 
     @Test

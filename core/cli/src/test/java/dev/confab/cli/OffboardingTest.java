@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.confab.ClientOptions;
 import dev.confab.Confab;
 import dev.confab.ConfabOptions;
+import dev.confab.access.Quota;
 import dev.confab.access.Right;
 import dev.confab.cli.ShopCluster.Ended;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.http.HttpApi;
+import dev.confab.internal.state.access.ClientTokens;
 import dev.confab.testing.TestAuthority;
 import dev.confab.testing.TestIssuer;
 import java.io.ByteArrayInputStream;
@@ -40,14 +42,20 @@ final class OffboardingTest {
     private static String root;
 
     @BeforeAll
-    static void start() {
+    static void start() throws IOException {
         issuer = new TestIssuer(home);
         String api = FreePorts.address();
         url = "http://" + api;
         voter = Confab.start(ConfabOptions.builder()
                         .tls(TestAuthority.tls("voter").voters("voter"))
                         .tokens(issuer.options().nameClaim("email"))
-                        .httpApi(HttpApi.on(api))
+                        .node("serving")
+                        .httpApi(HttpApi.on(api)
+                                .token("ci", tokenFile("ci"), Right.WRITE, "other", "filed/one/web")
+                                .token("proposer", tokenFile("proposer"), Right.WRITE, "proposals/filed/one")
+                                .token("wide", tokenFile("wide"), Right.READ, "filed")
+                                .layersToken("web", tokenFile("web"), "filed/one/web")
+                                .layersToken("neighbour", tokenFile("neighbour"), "filed/one2", "filed/one"))
                         .build())
                 .awaitReady(ShopCluster.PATIENCE);
         voter.access().grant("user:root", "*", Right.ADMIN).join();
@@ -88,7 +96,8 @@ final class OffboardingTest {
         done(member, "get prod/acme/orders");
 
         assertThat(done(root, "tenant remove prod/acme --yes").err())
-                .contains("the values of prod/acme/orders", "tokens in files remain,");
+                .contains("the values of prod/acme/orders")
+                .doesNotContain("warning");
         for (String token : List.of(ann, member, annsClient)) {
             assertRefused(token, "get prod/acme/orders", "get prod/acme/billing", "get prod", "get global");
             assertRefused(token, "put prod/acme/orders size 3", "put proposals/prod/acme a 1");
@@ -159,7 +168,87 @@ final class OffboardingTest {
         for (String prefix : List.of("global", "wide", "shared")) {
             assertThat(run(root, "tenant remove --yes " + prefix).err()).contains("Nothing was written");
         }
-        assertThat(done(root, "tenant remove wide/typo --yes").out()).isEqualTo("nothing to remove\n");
+    }
+
+    @Test
+    void shouldNotFindWhatWasMistypedButRepeatWhatTheHistoryShows() {
+        done(root, "tenant add typo/one --yes --admin user:ola --reader user:pia");
+        done(root, "access grant user:ola --everything READ");
+        done(root, "quota set typo/two grants=9");
+        List<String> removals = List.of(
+                "client remove typo/one/web " + id(done(root, "client add typo/one/web")),
+                "access revoke user:ola typo/one",
+                "access revoke user:ola --everything",
+                "access revoke user:pia --all --yes",
+                "quota remove typo/two",
+                "tenant remove typo/one --yes");
+
+        removals.forEach(removal -> done(root, removal));
+
+        removals.forEach(removal -> done(root, removal));
+        for (String mistyped : List.of(
+                "client remove typo/one/web 0123456789ab",
+                "access revoke user:olla typo/one",
+                "access revoke user:ola typo/one/web --json",
+                "access revoke user:ola typo/on",
+                "access revoke user:pia --everything",
+                "access revoke user:pia@acme.example --all --yes",
+                "quota remove typo",
+                "tenant remove typo/on --yes",
+                "tenant remove typo/one/web --yes --json")) {
+            Ended ended = run(root, mistyped);
+            assertThat(ended.exitCode()).as(mistyped).isOne();
+            assertThat(ended.err()).as(mistyped).contains("not found: ");
+        }
+    }
+
+    @Test
+    void shouldFailAndKeepTheQuotaWhileATokenFileLiesInTheTenant() throws IOException {
+        done(root, "tenant add filed/one --yes --admin user:quin --proposer user:uma");
+
+        Ended first = run(root, "tenant remove filed/one --yes");
+        Ended again = run(root, "tenant remove filed/one --yes --json");
+
+        assertThat(List.of(first.exitCode(), again.exitCode())).containsOnly(1);
+        assertThat(first.out()).isEmpty();
+        assertThat(List.of(first.err(), again.out()))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("ci.token", "web.token", "proposer.token", "on node serving")
+                        .doesNotContain("neighbour", "wide.token"));
+        assertRefused(issuer.token("quin"), "get filed/one");
+        assertThat(done(root, "quota").out()).contains("\nfiled/one", "proposals/filed/one");
+
+        for (String name : List.of("ci", "web", "proposer")) {
+            Files.delete(home.resolve(name + ".token"));
+        }
+        await().atMost(ShopCluster.PATIENCE).untilAsserted(() -> done(root, "tenant remove filed/one --yes"));
+        assertThat(done(root, "quota").out()).doesNotContain("filed/one");
+    }
+
+    @Test
+    void shouldLetExpiredTokensMakeRoomInAFullQuota() {
+        done(root, "tenant add aged/one --yes --admin user:rex");
+        done(root, "access grant user:sam aged/one/web ADMIN");
+        String lasting = id(done(root, "client add aged/one/jobs --for 1d"));
+        for (String namespace : List.of("aged/one/jobs", "aged/one/web", "aged/two")) {
+            String expired = ClientTokens.token(
+                    namespace, new byte[ClientTokens.SECRET_BYTES], Instant.ofEpochSecond(1_000_000_000));
+            voter.access()
+                    .grantExactRead(
+                            ClientTokens.exactReadOf(expired).orElseThrow().principal(), namespace)
+                    .join();
+        }
+        long used = voter.access().quotas().stream()
+                .filter(quota -> quota.prefix().equals("aged/one"))
+                .mapToLong(quota -> quota.used(Quota.Resource.GRANTS))
+                .sum();
+        done(root, "quota set aged/one grants=" + used);
+
+        done(issuer.token("sam"), "client add aged/one/web");
+        done(issuer.token("rex"), "access grant user:tom aged/one READ");
+
+        assertThat(run(issuer.token("rex"), "client add aged/one/web").err()).contains("the quota of aged/one");
+        assertThat(done(root, "client list").out()).contains(lasting, "aged/two");
     }
 
     @Test
@@ -240,6 +329,10 @@ final class OffboardingTest {
             assertThat(done(ida, String.join(" ", removal)).err()).contains("web-7");
             assertRefused(used.out().strip(), "get used/one/web");
         }
+    }
+
+    private static Path tokenFile(String name) throws IOException {
+        return Files.writeString(home.resolve(name + ".token"), name.repeat(16));
     }
 
     private static String id(Ended added) {

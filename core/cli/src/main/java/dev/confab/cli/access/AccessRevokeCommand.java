@@ -2,7 +2,6 @@ package dev.confab.cli.access;
 
 import dev.confab.access.AccessMode;
 import dev.confab.access.ExactRead;
-import dev.confab.cli.ExitCode;
 import dev.confab.cli.Report;
 import dev.confab.cli.client.ClusterClient;
 import dev.confab.cli.write.Approval;
@@ -79,10 +78,6 @@ final class AccessRevokeCommand extends PermissionCommand {
                 .toList();
         Revocations revocations = new Revocations(cluster, writeOptions);
         RevocationView revocation = revocations.revoke(principal, namespace);
-        boolean isUnchanged = revocation.write().outcome().equals("unchanged");
-        if (isUnchanged) {
-            program().warn(principal + " had no grant for exactly " + namespace + " (confab access lists the grants)");
-        }
         PermissionView left = revocation.left();
         Stream<String> notes = Stream.of(
                         remaining(revocation),
@@ -97,16 +92,20 @@ final class AccessRevokeCommand extends PermissionCommand {
                         Json.object("remaining", revocation.remaining(), "groupGrants", left.groupGrants()))
                 .with("", revocations.ongoingJson())
                 .with("", tokens.json());
-        boolean hasGrants = !revocation.remaining().isEmpty() || !reads.isEmpty();
-        return isUnchanged && scope.isEverything() && hasGrants ? asMistake(report) : report;
-    }
-
-    /** Whoever gives {@code --everything} for a principal with only lower grants wants to remove those. */
-    private Report asMistake(Report report) {
-        String advice =
-                "nothing was revoked: --everything is only the grant on everything. To revoke all its grants, run: "
-                        + ShellLine.of("confab access revoke", "--all", List.of(principal));
-        return new Report(ExitCode.REFUSED, "", report.complaint() + Escapes.line(advice) + "\n", report.json());
+        if (!revocation.write().outcome().equals("unchanged")) {
+            return report;
+        }
+        return new PastRemoval(
+                        namespace,
+                        change -> PastRemoval.isOfGrant(change)
+                                && change.key().equals(holder)
+                                && change.namespace().equals(namespace))
+                .orNotFound(
+                        cluster,
+                        report,
+                        "a grant of " + holder + " for exactly " + namespace
+                                + "; see confab access for the grants, or revoke all of them with: "
+                                + ShellLine.of("confab access revoke", "--all", List.of(principal)));
     }
 
     private static Stream<String> remaining(RevocationView revocation) {

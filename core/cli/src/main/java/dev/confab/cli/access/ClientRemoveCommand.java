@@ -55,7 +55,24 @@ final class ClientRemoveCommand extends PermissionCommand {
         }
         ApiRequest request =
                 ApiRequest.inNamespace("DELETE", "client-tokens", namespace).with("id", id);
-        return Report.of(cluster.send(writeOptions.addTo(request), WriteView.class))
+        return cluster.find(writeOptions.addTo(request), WriteView.class)
+                .map(Report::of)
+                .orElseGet(() -> repeated(cluster))
                 .with("", Json.object("instances", instances));
+    }
+
+    private Report repeated(ClusterClient cluster) {
+        Report unchanged = Report.done(
+                "unchanged: it is so already\n",
+                Json.object(
+                        "outcome", "unchanged", "revision", cluster.lastHead().revision()));
+        return new PastRemoval(
+                        namespace,
+                        change -> change.namespace().equals(namespace)
+                                && change.key().startsWith("user@client:" + id))
+                .orNotFound(
+                        cluster,
+                        unchanged,
+                        namespace + " has no client token with that id; confab client list shows the ids");
     }
 }

@@ -102,7 +102,11 @@ public final class QuotaCommand extends PermissionCommand {
 
         @Override
         protected Report run(ClusterClient cluster) {
-            return change(cluster, writeOptions.addTo(ApiRequest.inNamespace("DELETE", "quotas", prefix)));
+            Report report = change(cluster, writeOptions.addTo(ApiRequest.inNamespace("DELETE", "quotas", prefix)));
+            return "unchanged".equals(report.json().get("outcome"))
+                    ? new PastRemoval(prefix, change -> PastRemoval.isOfQuota(change, prefix))
+                            .orNotFound(cluster, report, "a quota of " + prefix + "; see confab quota for the quotas")
+                    : report;
         }
     }
 }

@@ -35,9 +35,7 @@ final class RevokeAll {
 
     Report run(Approval approval, WriteOptions options) {
         List<Step> steps = steps();
-        if (steps.isEmpty()) {
-            cluster.program().warn("found no grant of " + holder.principal() + " (confab access lists the grants)");
-        } else {
+        if (!steps.isEmpty()) {
             preview(steps);
             approval.confirm(
                     cluster.program().console(),
@@ -47,7 +45,14 @@ final class RevokeAll {
         MadeTokens tokens = MadeTokens.of(cluster, holder.principal(), Grant.EVERYTHING);
         Revocations revocations = new Revocations(cluster, options);
         revocations.revokeAllowed(steps);
-        return report(steps, revocations, tokens);
+        Report report = report(steps, revocations, tokens);
+        if (!steps.isEmpty() || report.exitCode() != ExitCode.DONE) {
+            return report;
+        }
+        return new PastRemoval(
+                        Grant.EVERYTHING,
+                        change -> PastRemoval.isOfGrant(change) && change.key().equals(holder.principal()))
+                .orNotFound(cluster, report, "a grant of " + holder.principal() + "; see confab access for the grants");
     }
 
     /** The principal may be the user or one of their groups. So each ADMIN goes after all that it covers. */

@@ -14,6 +14,7 @@ import dev.confab.cli.write.Approval;
 import dev.confab.cli.write.WriteOptions;
 import dev.confab.internal.api.message.AccessMessages.QuotaList;
 import dev.confab.internal.api.message.AccessMessages.QuotaView;
+import dev.confab.internal.api.message.AccessMessages.TokenFileList;
 import dev.confab.internal.api.message.ClientTokenMessages;
 import dev.confab.internal.api.message.Problem;
 import dev.confab.internal.api.message.ValueMessages.ListedNamespace;
@@ -64,8 +65,10 @@ final class TenantRemoveCommand extends PermissionCommand {
         TenantRemoval removal = plan(cluster);
         List<String> withValues = withValues(cluster);
         List<QuotaView> quotas = quotas(cluster, removal);
+        List<String> files = tokenFiles(cluster);
         List<String> unused = quotas.stream()
-                .filter(quota -> !hasOngoing(quota)
+                .filter(quota -> files.isEmpty()
+                        && !hasOngoing(quota)
                         && withValues.stream().noneMatch(name -> GrantScope.covers(quota.prefix(), name)))
                 .map(QuotaView::prefix)
                 .toList();
@@ -77,7 +80,8 @@ final class TenantRemoveCommand extends PermissionCommand {
 
         Revocations revocations = new Revocations(cluster, writeOptions);
         revocations.revokeAll(removal.steps());
-        List<Step> left = plan(cluster).steps(); // granted meanwhile
+        List<String> granted = plan(cluster).steps().stream().map(Step::text).toList();
+        List<String> left = Stream.concat(granted.stream(), files.stream()).toList();
         if (left.isEmpty()) {
             unused.forEach(
                     quota -> cluster.exchange(writeOptions.addTo(ApiRequest.inNamespace("DELETE", "quotas", quota))));
@@ -89,19 +93,53 @@ final class TenantRemoveCommand extends PermissionCommand {
                         quota -> notes.add(
                                 "kept: the quota of " + quota.prefix()
                                         + ", for its pending changes or rollouts; end them (see confab pending and confab rollout), and run this command again"));
-        left.forEach(step -> notes.add("remains: " + step.text() + GrantTexts.GRANTED_MEANWHILE));
+        granted.forEach(step -> notes.add("remains: " + step + GrantTexts.GRANTED_MEANWHILE));
+        files.forEach(file -> notes.add("remains: " + file));
+        if (!files.isEmpty()) {
+            notes.add(
+                    "any quota stays until those are gone; take the tenant out of confab.http-api.tokens and the clients file on"
+                            + " those nodes, and run this command again");
+        }
         String done = steps.isEmpty() ? "nothing to remove\n" : Escapes.line(prefix) + " is removed\n";
-        return new Report(
+        Report report = new Report(
                         left.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED,
                         left.isEmpty() ? done : "",
                         Escapes.lines(Stream.concat(notes.stream(), revocations.ongoing())),
                         Json.object(
                                 "prefix", prefix,
                                 "steps", steps,
-                                "left", left.stream().map(Step::text).toList(),
+                                "left", left,
                                 "keptReads", removal.keptReads(),
                                 "namespaces", withValues))
                 .with("", revocations.ongoingJson());
+        if (!steps.isEmpty() || !quotas.isEmpty() || !left.isEmpty()) {
+            return report;
+        }
+        return new PastRemoval(
+                        Grant.EVERYTHING,
+                        change -> PastRemoval.isOfQuota(change, prefix)
+                                || (change.key().equals(ClientTokenMessages.group(prefix))
+                                        && change.namespace().equals(LayeredMap.GLOBAL)))
+                .orNotFound(cluster, report, "the tenant " + prefix + "; see confab quota for the tenants");
+    }
+
+    /** Warns of the nodes that do not name theirs. */
+    private List<String> tokenFiles(ClusterClient cluster) {
+        TokenFileList list;
+        try {
+            list = cluster.send(
+                    ApiRequest.get("token-files").withEach("in", List.of(prefix, proposalsRoot + "/" + prefix)),
+                    TokenFileList.class);
+        } catch (RefusedException e) { // the node lacks the route
+            list = new TokenFileList(List.of(), List.of("any node, since the one at the URL is too old to ask"));
+        }
+        if (!list.silent().isEmpty()) {
+            program()
+                    .warn(
+                            "no answer about token files from " + NameList.of(list.silent())
+                                    + "; make sure that confab.http-api.tokens and the clients file there have none of this tenant");
+        }
+        return list.files();
     }
 
     /** Otherwise it would take a shared layer from a principal that needs it for a grant out of sight. */
@@ -160,18 +198,10 @@ final class TenantRemoveCommand extends PermissionCommand {
     }
 
     private void confirm(List<String> steps) {
-        program()
-                .warn(
-                        "tokens in files remain, and can write without a quota once that is gone. First remove the tenant's tokens from"
-                                + " confab.http-api.tokens and the clients file on each serving node");
-        if (steps.isEmpty()) {
-            program()
-                    .warn("found no grant, token or unused quota of " + prefix
-                            + " (confab access and confab quota list them)");
-            return;
+        if (!steps.isEmpty()) {
+            steps.forEach(step -> program().complain(Escapes.line(step)));
+            approval.confirm(program().console(), "this removes the tenant " + Escapes.line(prefix), "Do that?");
         }
-        steps.forEach(step -> program().complain(Escapes.line(step)));
-        approval.confirm(program().console(), "this removes the tenant " + Escapes.line(prefix), "Do that?");
     }
 
     private List<String> notes(ClusterClient cluster, TenantRemoval removal, List<String> withValues) {

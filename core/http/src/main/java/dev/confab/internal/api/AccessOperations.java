@@ -111,9 +111,12 @@ final class AccessOperations {
         }
         Write write = Write.byAdministrator(call, namespace);
         Access access = call.author().access();
-        WriteView answer = write.answer(
-                (isExact ? access.grantExactRead(principal, namespace) : access.grant(principal, namespace, right))
-                        .join());
+        WriteView answer = write.answer(ClientTokenOperations.makingRoom(
+                call,
+                namespace,
+                () -> isExact
+                        ? access.grantExactRead(principal, namespace)
+                        : access.grant(principal, namespace, right)));
         return EmailPrincipals.warning(principal).map(answer::withWarning).orElse(answer);
     }
 

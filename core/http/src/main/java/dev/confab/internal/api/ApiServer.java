@@ -69,7 +69,7 @@ public final class ApiServer implements AutoCloseable {
 
     /** Answers requests from now on. */
     public void serve(Confab confab, Node node) {
-        node.nodeHealth().api().watch(certificate, tokens::faults);
+        node.nodeHealth().api().watch(certificate, tokens::faults, tokens::within);
         Operations served = new Operations(confab, node, Waits.WAITS_MAX, AnswerBudget.ofHeap(), Approvals.of(options));
         operations = served;
         HttpHandler api = new Authenticator(confab, node, tokens, served);

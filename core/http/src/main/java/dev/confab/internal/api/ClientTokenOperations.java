@@ -1,8 +1,11 @@
 package dev.confab.internal.api;
 
+import dev.confab.Access;
+import dev.confab.QuotaUse;
 import dev.confab.access.ExactRead;
 import dev.confab.access.Grant;
 import dev.confab.access.PermissionDeniedException;
+import dev.confab.access.Quota.Resource;
 import dev.confab.access.Right;
 import dev.confab.internal.api.message.ClientTokenMessages.NewClientToken;
 import dev.confab.internal.api.message.Problem;
@@ -11,15 +14,19 @@ import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.state.access.ClientTokens;
 import dev.confab.internal.state.access.GrantNames;
 import dev.confab.internal.state.access.Grants;
+import dev.confab.model.LimitExceededException;
 import dev.confab.model.Outcome;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Adds and removes the {@link ClientTokens} of the namespaces that the caller administers. */
@@ -126,11 +133,13 @@ final class ClientTokenOperations {
 
     /** Returns false if the caller does not administer that layer. Of a member's certificate, only the voters know that. */
     private static boolean tryToGrant(Call call, ExactRead read) {
-        if (call.denial(Right.ADMIN, read.namespace()).isPresent()) {
-            return false;
-        }
+        return call.denial(Right.ADMIN, read.namespace()).isEmpty() && isAllowed(() -> grant(call, read));
+    }
+
+    /** Makes the write, and returns false if the voters deny it. */
+    private static boolean isAllowed(Runnable write) {
         try {
-            var unused = grant(call, read);
+            write.run();
             return true;
         } catch (CompletionException e) {
             if (e.getCause() instanceof PermissionDeniedException) {
@@ -141,9 +150,48 @@ final class ClientTokenOperations {
     }
 
     private static Outcome grant(Call call, ExactRead read) {
-        return call.author()
-                .access()
-                .grantExactRead(read.principal(), read.namespace())
-                .join();
+        return makingRoom(
+                call,
+                read.namespace(),
+                () -> call.author().access().grantExactRead(read.principal(), read.namespace()));
+    }
+
+    /** The voters count expired tokens too. So while a quota refuses the grant, this removes one of those and tries again. */
+    static Outcome makingRoom(Call call, String namespace, Supplier<CompletableFuture<Outcome>> grant) {
+        while (true) {
+            try {
+                return grant.get().join();
+            } catch (CompletionException e) {
+                if (!(e.getCause() instanceof LimitExceededException)
+                        || expiredInFullQuota(call, namespace).noneMatch(token -> tryToRevoke(call, token))) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** The one that expired first comes first. */
+    private static Stream<ExactRead> expiredInFullQuota(Call call, String namespace) {
+        Instant now = call.node().permissions().now();
+        List<String> full = call.confab().access().quotas().stream()
+                .filter(use -> Grants.covers(use.prefix(), namespace)
+                        && use.used(Resource.GRANTS) >= use.quota().max(Resource.GRANTS))
+                .map(QuotaUse::prefix)
+                .toList();
+        return ClientTokens.all(Grants.of(call.node().replica().state())).stream()
+                .filter(token ->
+                        ClientTokens.expiryOf(token).filter(now::isAfter).isPresent()
+                                && full.stream().anyMatch(prefix -> Grants.covers(prefix, token.namespace())))
+                .sorted(Comparator.comparing(
+                        token -> ClientTokens.expiryOf(token).orElseThrow()));
+    }
+
+    /** If the caller administers another part of the tenant, the node tries it with its own rights. */
+    private static boolean tryToRevoke(Call call, ExactRead token) {
+        Access access = call.denial(Right.ADMIN, token.namespace()).isEmpty()
+                ? call.author().access()
+                : call.confab().access();
+        return isAllowed(
+                () -> access.revoke(token.principal(), token.namespace()).join());
     }
 }

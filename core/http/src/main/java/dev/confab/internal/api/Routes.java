@@ -40,6 +40,7 @@ final class Routes {
             Route.json("GET /v1/client-tokens", "in instances", BLOCKING, ClientTokenViews::list),
             Route.json("POST /v1/client-tokens/{namespace}", "layer for", BLOCKING, ClientTokenOperations::add),
             Route.json("DELETE /v1/client-tokens/{namespace}", "id", BLOCKING, ClientTokenOperations::remove),
+            Route.json("GET /v1/token-files", "in", BLOCKING, SetupOperation::tokenFiles),
             Route.json("GET /v1/quotas", "", MEMORY, QuotaOperations::list),
             Route.json("PATCH /v1/quotas/{namespace}", "", WITH_BODY, QuotaOperations::set),
             Route.direct("DELETE /v1/quotas/{namespace}", "", BLOCKING, QuotaOperations::remove),

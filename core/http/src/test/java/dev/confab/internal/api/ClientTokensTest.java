@@ -102,6 +102,7 @@ final class ClientTokensTest {
         assertThat(status(bob, "POST client-tokens/prod/a/app")).isEqualTo(403);
         assertThat(status(bob, "POST client-tokens/prod")).isEqualTo(403);
         assertThat(status(bob, "GET client-tokens?in=prod/a")).isEqualTo(403);
+        assertThat(status(bob, "GET token-files?in=prod/b")).isEqualTo(403);
         assertThat(bob.send("GET client-tokens").is("200").text()).doesNotContain(added.id());
         assertThat(status(bob, "DELETE client-tokens/prod/a/app?id=" + added.id()))
                 .isEqualTo(403);

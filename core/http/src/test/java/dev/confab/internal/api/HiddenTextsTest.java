@@ -52,6 +52,7 @@ final class HiddenTextsTest {
             "DELETE grants?principal=user:bob&namespace=NS",
             "POST client-tokens/NS",
             "GET client-tokens?in=NS",
+            "GET token-files?in=NS",
             "DELETE client-tokens/NS?id=0123456789ab",
             "PATCH quotas/NS {}",
             "DELETE quotas/NS",

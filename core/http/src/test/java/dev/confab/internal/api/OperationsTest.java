@@ -87,6 +87,7 @@ final class OperationsTest extends SharedCluster {
                 .get(0)
                 .text("id");
         use.accept(administrator, "DELETE client-tokens/tenant/app?id=" + id);
+        use.accept(administrator, "GET token-files?in=tenant");
         """
                 PUT grants?principal=user:ann&namespace=tenant&right=READ
                 DELETE grants?principal=user:ann&namespace=tenant

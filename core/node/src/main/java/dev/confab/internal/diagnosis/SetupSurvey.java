@@ -2,6 +2,7 @@ package dev.confab.internal.diagnosis;
 
 import dev.confab.internal.context.NodeContext;
 import dev.confab.internal.gossip.Query;
+import dev.confab.internal.gossip.Replies;
 import dev.confab.internal.gossip.transport.tls.NodeCertificates;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
@@ -15,12 +16,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Asks each application for the weaknesses of its setup, for the production checklist. Confined to the node loop. */
 public final class SetupSurvey {
 
     private static final String SUBJECT = "node.setup";
+    private static final String TOKEN_FILES = "node.token-files";
+    private static final int TOKEN_FILES_MAX = 100;
     private static final int NAMES_MAX = 32;
     private static final int NAME_BYTES_MAX = 64;
 
@@ -73,12 +77,37 @@ public final class SetupSurvey {
 
     /** Also answers other nodes. */
     public SetupSurvey(
-            NodeContext context, Applications applications, BeanContainer beans, BooleanSupplier hasBackupProblem) {
+            NodeContext context,
+            Applications applications,
+            BeanContainer beans,
+            BooleanSupplier hasBackupProblem,
+            Function<List<String>, Stream<String>> tokenFiles) {
         this.context = context;
         this.applications = applications;
         this.beans = beans;
         this.hasBackupProblem = hasBackupProblem;
         applications.answer(SUBJECT, question -> this::answer);
+        applications.answer(TOKEN_FILES, question -> {
+            List<String> prefixes = readTexts(question);
+            return () -> WireWriter.create()
+                    .writeList(tokenFiles.apply(prefixes).limit(TOKEN_FILES_MAX).toList(), WireWriter::writeString)
+                    .toBytes();
+        });
+    }
+
+    /** Asks each node for its first token files that lie within one of the prefixes. */
+    public CompletableFuture<Replies<List<String>>> askTokenFiles(List<String> prefixes) {
+        Query query = new Query(TOKEN_FILES, writer -> writer.writeList(prefixes, WireWriter::writeString));
+        return applications
+                .nodes()
+                .ask(
+                        context.gossip().applications(),
+                        query.twice(),
+                        (node, answer) -> readTexts(WireReader.of(answer)));
+    }
+
+    private static List<String> readTexts(WireReader reader) {
+        return reader.readList(reader.remaining(), () -> reader.readString(reader.remaining()));
     }
 
     public CompletableFuture<Result> ask() {

@@ -3,6 +3,7 @@ package dev.confab.internal.health;
 import dev.confab.internal.gossip.transport.tls.ServerCertificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -13,16 +14,25 @@ public final class ApiHealth {
     private final ExpiringTokens expiringTokens;
     private volatile @Nullable ServerCertificate certificate;
     private volatile Supplier<List<String>> tokenFaults = List::of;
+    private volatile Function<List<String>, Stream<String>> tokenFiles = prefixes -> Stream.empty();
 
     ApiHealth(ClientPolls polls, ExpiringTokens expiringTokens) {
         this.polls = polls;
         this.expiringTokens = expiringTokens;
     }
 
-    /** Called when the API begins to serve. The supplier must not block. */
-    public void watch(@Nullable ServerCertificate certificate, Supplier<List<String>> tokenFaults) {
+    /** Called when the API begins to serve. The functions must not block. */
+    public void watch(
+            @Nullable ServerCertificate certificate,
+            Supplier<List<String>> tokenFaults,
+            Function<List<String>, Stream<String>> tokenFiles) {
         this.certificate = certificate;
         this.tokenFaults = tokenFaults;
+        this.tokenFiles = tokenFiles;
+    }
+
+    public Stream<String> tokenFilesIn(List<String> prefixes) {
+        return tokenFiles.apply(prefixes);
     }
 
     public ClientPolls polls() {

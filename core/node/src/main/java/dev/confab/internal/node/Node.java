@@ -182,7 +182,8 @@ public final class Node extends Instance {
                 context,
                 applications,
                 reads.beans(),
-                () -> agreement.backups.problem().isPresent());
+                () -> agreement.backups.problem().isPresent(),
+                api::tokenFilesIn);
         this.surveys = new Surveys(context, reads, network.survey, applications, rollouts, health, setup);
         this.overrideLog = new OverrideLog(reads, readiness, threads.checks());
         this.warmUp = WarmUp.of(options, local.replica(), nodeHealth::connection);

@@ -25,6 +25,7 @@ final class SubjectRules {
                     "node.layers",
                     "node.setup",
                     "node.source",
+                    "node.token-files",
                     "release.standing",
                     "restarts.pending",
                     "revision.applied",

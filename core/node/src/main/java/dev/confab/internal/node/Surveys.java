@@ -5,6 +5,7 @@ import dev.confab.internal.diagnosis.HealthSurvey;
 import dev.confab.internal.diagnosis.RecentClients;
 import dev.confab.internal.diagnosis.RecentReports;
 import dev.confab.internal.diagnosis.SetupSurvey;
+import dev.confab.internal.gossip.Replies;
 import dev.confab.internal.gossip.Survey;
 import dev.confab.internal.kubernetes.PacingSurvey;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
@@ -178,6 +179,10 @@ public final class Surveys {
 
     public CompletableFuture<SetupSurvey.Result> setup() {
         return onLoop(setup::ask);
+    }
+
+    public CompletableFuture<Replies<List<String>>> tokenFiles(List<String> prefixes) {
+        return onLoop(() -> setup.askTokenFiles(prefixes));
     }
 
     public CompletableFuture<CopySurvey.Result> copies() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.confab.internal.frontend.TokenFile;
 import dev.confab.internal.state.codec.Sha256;
+import dev.confab.internal.state.seal.Prefixes;
 import dev.confab.internal.text.Log;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tokens that the files had when they were last read. It keeps only their hashes, so a lookup takes no longer for a near miss. Thread-safe. */
@@ -66,6 +68,18 @@ public final class FileTokens {
     /** The rights of the token with that hash; empty if no file has it. */
     public List<TokenFile> rightsOf(String hash) {
         return current.byHash.getOrDefault(hash, List.of());
+    }
+
+    /** Describes the usable files with a right within one of the prefixes. Of a token for layers, only the application's own counts. */
+    public Stream<String> within(List<String> prefixes) {
+        return current.byHash.values().stream()
+                .flatMap(List::stream)
+                .filter(token -> token.namespaces().stream()
+                        .limit(token.reach() == TokenFile.Reach.EXACT ? 1 : Long.MAX_VALUE)
+                        .anyMatch(name -> prefixes.stream().anyMatch(prefix -> Prefixes.covers(prefix, name))))
+                .map(token -> "the token " + token.name() + " in the file " + token.file())
+                .distinct()
+                .sorted();
     }
 
     /** Which files and lines cannot be used, and why. Quotes none of them. */

@@ -62,6 +62,9 @@ public interface AccessMessages {
             List<String> rollouts,
             PermissionView left) {}
 
+    /** Each file is a text with its node. */
+    record TokenFileList(List<String> files, List<String> silent) {}
+
     record DenialList(List<DenialView> denials) {}
 
     record DenialView(
