@@ -125,21 +125,19 @@ final class TenantRemoveCommand extends PermissionCommand {
 
     /** Warns of the nodes that do not name theirs. */
     private List<String> tokenFiles(ClusterClient cluster) {
-        TokenFileList list;
+        ApiRequest request =
+                ApiRequest.get("token-files").withEach("in", List.of(prefix, proposalsRoot + "/" + prefix));
+        String advice = "; make sure that the tenant is in no confab.http-api.tokens and no clients file";
         try {
-            list = cluster.send(
-                    ApiRequest.get("token-files").withEach("in", List.of(prefix, proposalsRoot + "/" + prefix)),
-                    TokenFileList.class);
+            TokenFileList list = cluster.send(request, TokenFileList.class);
+            if (!list.silent().isEmpty()) {
+                program().warn("no answer about token files from " + NameList.of(list.silent()) + advice + " there");
+            }
+            return list.files();
         } catch (RefusedException e) { // the node lacks the route
-            list = new TokenFileList(List.of(), List.of("any node, since the one at the URL is too old to ask"));
+            program().warn("the node at the URL is too old to ask for token files" + advice);
+            return List.of();
         }
-        if (!list.silent().isEmpty()) {
-            program()
-                    .warn(
-                            "no answer about token files from " + NameList.of(list.silent())
-                                    + "; make sure that confab.http-api.tokens and the clients file there have none of this tenant");
-        }
-        return list.files();
     }
 
     /** Otherwise it would take a shared layer from a principal that needs it for a grant out of sight. */
