@@ -1190,7 +1190,7 @@ components:
             - {const: 'urn:confab:problem:history-gone', description: '410: that revision is no longer kept.'}
             - {const: 'urn:confab:problem:precondition-failed', description: '412: If-Match or If-None-Match does not hold; read again.'}
             - {const: 'urn:confab:problem:other-epoch', description: '412: the position is of another cluster, or from before a restore.'}
-            - {const: 'urn:confab:problem:too-large', description: '413, 414, 431: the limits are 16 MiB of body, 8 KiB of URL, 32 KiB of headers.'}
+            - {const: 'urn:confab:problem:too-large', description: '413, 414, 431: the limits are 16 MiB and up to 1,000,000 JSON values of body, 8 KiB of URL, 32 KiB of headers.'}
             - {const: 'urn:confab:problem:invalid-value', description: '422: a value breaks a rule.'}
             - {const: 'urn:confab:problem:breaking-write', description: '422: it would break a list, a flag, a secret, a rule or a pending change; correct it, or send force.'}
             - {const: 'urn:confab:problem:limit-exceeded', description: '422: a limit of the cluster, or an answer too large for the heap.'}

@@ -107,6 +107,7 @@ public final class Call {
     private boolean hasAppliedPreference;
     private long takenBytes;
     private byte[] body = new byte[0];
+    private Runnable releaseBody = () -> {};
 
     Call(Scope scope, Request request, Query query, ApiCaller caller, Arrival arrival) {
         this.queued = Duration.ofNanos(scope.node.nanoTime() - arrival.acceptedNanos);
@@ -491,12 +492,20 @@ public final class Call {
         }
     }
 
-    /** The body, which may have no other members than that record. */
+    /** The body, which may have no other members than that record. Call it once. */
     public <T extends Record> T body(Class<T> type) {
-        return JsonObject.parse(
-                        Query.text("the body", body, UTF_8),
-                        caller.ownsNode() ? Integer.MAX_VALUE : ApiLimits.BODY_VALUES_MAX)
-                .asExactly(type);
+        String text = Query.text("the body", body, UTF_8);
+        if (!caller.ownsNode()) {
+            BodySize size = new BodySize(text, type);
+            if (size.excess(state).isPresent()) {
+                syncForWrite(); // the limit may just have been raised
+                size.excess(state).ifPresent(refusal -> {
+                    throw refusal;
+                });
+            }
+            releaseBody = size.takeRoom(lane.tenant());
+        }
+        return JsonObject.parse(text).asExactly(type);
     }
 
     /** Takes that much of the {@link AnswerBudget} until the answer is made, or throws the refusal. */
@@ -539,6 +548,7 @@ public final class Call {
         }
         scope.budget.release(lane.tenant(), takenBytes);
         takenBytes = 0;
+        releaseBody.run();
     }
 
     /** The answer to a write is never refused, since the client would take the write for failed. */

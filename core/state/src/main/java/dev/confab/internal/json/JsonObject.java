@@ -21,12 +21,7 @@ public final class JsonObject {
 
     /** Reads a text; a byte order mark before it is skipped. */
     public static JsonObject parse(String text) {
-        return parse(text, Integer.MAX_VALUE);
-    }
-
-    /** As the other, and refuses a text with more values than that. */
-    public static JsonObject parse(String text, int valuesMax) {
-        return asObject("the whole", JsonParser.parse(text.startsWith("\uFEFF") ? text.substring(1) : text, valuesMax));
+        return asObject("the whole", JsonParser.parse(text.startsWith("\uFEFF") ? text.substring(1) : text));
     }
 
     /** Returns a map or a record as a client would read it. */

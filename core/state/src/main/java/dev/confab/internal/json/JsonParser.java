@@ -13,21 +13,18 @@ import org.jspecify.annotations.Nullable;
 /** Makes maps, lists, strings, booleans and {@link Numeral}s of a text, by the grammar that voters use. Used once. */
 final class JsonParser implements JsonText.Listener {
     private final String text;
-    private final int valuesMax;
     private final Deque<Consumer<@Nullable Object>> open = new ArrayDeque<>();
     private final List<@Nullable Object> root = new ArrayList<>();
     private String name = "";
-    private int values;
 
-    private JsonParser(String text, int valuesMax) {
-        this.valuesMax = valuesMax;
+    private JsonParser(String text) {
         this.text = text;
         open.push(root::add);
     }
 
     /** Throws an {@link IllegalArgumentException} that quotes no value if the text is no JSON. */
-    static @Nullable Object parse(String text, int valuesMax) {
-        JsonParser parser = new JsonParser(text, valuesMax);
+    static @Nullable Object parse(String text) {
+        JsonParser parser = new JsonParser(text);
         int fault = JsonText.read(text, parser);
         if (fault >= 0) {
             throw new IllegalArgumentException("expected JSON, found "
@@ -75,10 +72,6 @@ final class JsonParser implements JsonText.Listener {
     }
 
     private void add(@Nullable Object value) {
-        if (++values > valuesMax) {
-            throw new IllegalArgumentException(
-                    "expected JSON with at most " + valuesMax + " values, found more; split it");
-        }
         open.element().accept(value);
     }
 

@@ -1,6 +1,5 @@
 package dev.confab.internal.api.approval;
 
-import dev.confab.internal.api.ApiLimits;
 import dev.confab.internal.api.approval.ProposedTiming.Mode;
 import dev.confab.internal.api.message.Problem;
 import dev.confab.internal.api.message.ProposalKeys;
@@ -175,7 +174,7 @@ record ProposedChanges(
 
     private static Map<?, ?> json(String text) {
         try {
-            return JsonObject.parse(text, ApiLimits.BODY_VALUES_MAX).members();
+            return JsonObject.parse(text).members();
         } catch (IllegalArgumentException e) {
             throw malformed(FORMAT_RULE);
         }
