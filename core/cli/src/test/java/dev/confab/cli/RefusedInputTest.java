@@ -53,6 +53,24 @@ final class RefusedInputTest {
     }
 
     @Test
+    void shouldRefuseALargeFileThatIsNoPlanByItsBeginning() {
+        git.write("events.json", "{\"events\":[" + "{},".repeat(400_000) + "{}]}");
+
+        assertRefused("apply ~/config/events.json", "it does not begin with the member confabPlan");
+    }
+
+    @Test
+    void shouldApplyALargePlan() {
+        git.write("prod/a.yml", "a: " + "x".repeat(600_000) + "\nb: " + "y".repeat(600_000));
+        git.run("plan ~/config --out ~/plan.json");
+
+        Ended applied = git.run("apply ~/plan.json --because test");
+
+        assertThat(applied.exitCode()).as(applied.err()).isZero();
+        assertThat(node.map("prod/a").toMap()).containsOnlyKeys("a", "b");
+    }
+
+    @Test
     void shouldRefuseAnImportWithAnUnquotedOff() {
         git.write("a.yml", "mode: off\nquoted.enabled: 'off'\nmock:\n  enabled: off\n  isEnabled: No");
         String command = "import prod/a ~/config/a.yml --yes";

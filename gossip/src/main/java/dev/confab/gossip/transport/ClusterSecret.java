@@ -3,6 +3,7 @@ package dev.confab.gossip.transport;
 import dev.confab.internal.gossip.transport.ClusterSecretAccess;
 import dev.confab.internal.gossip.transport.Hkdf;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,11 +50,13 @@ public final class ClusterSecret {
      * @throws UncheckedIOException where it cannot be read
      */
     public static ClusterSecret fromFile(Path file) {
-        try {
-            if (Files.size(file) > 2 * BYTES_MAX) {
-                throw new IllegalArgumentException(expected("the cluster's secret in " + file, Files.size(file)));
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(2 * BYTES_MAX + 1);
+            if (bytes.length > 2 * BYTES_MAX) {
+                long length = Math.max(bytes.length, Files.size(file)); // a pipe has no size
+                throw new IllegalArgumentException(expected("the cluster's secret in " + file, length));
             }
-            String text = new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1).stripTrailing();
+            String text = new String(bytes, StandardCharsets.ISO_8859_1).stripTrailing();
             return of(text.getBytes(StandardCharsets.ISO_8859_1), "the cluster's secret in " + file);
         } catch (IOException e) {
             throw new UncheckedIOException("the file of the cluster's secret must be readable, was " + file, e);

@@ -15,11 +15,13 @@ import dev.confab.internal.text.UserText;
 import dev.confab.model.Token;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 
 /** The file that {@code plan} writes and {@code apply} reads. */
 final class PlanFile {
@@ -31,11 +33,22 @@ final class PlanFile {
 
     private static final int BYTES_MAX = 256 << 20;
 
+    /** A larger file is read on only if it begins like a plan, whose members a tool may have sorted. */
+    private static final int HEAD_BYTES = 1 << 20;
+
+    private static final Pattern BEGINNING = Pattern.compile("\\s*+\\{[^{}]*\"confabPlan\"");
+
     private PlanFile() {}
 
     /** @throws RefusedException if the file is no plan */
     static SavedPlan read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (PushbackInputStream in = new PushbackInputStream(Files.newInputStream(file), HEAD_BYTES)) {
+            byte[] head = in.readNBytes(HEAD_BYTES);
+            if (head.length == HEAD_BYTES
+                    && !BEGINNING.matcher(UserText.decodeReplacing(head)).lookingAt()) {
+                throw new IllegalArgumentException("it does not begin with the member confabPlan");
+            }
+            in.unread(head);
             JsonObject json = JsonObject.parse(UserText.decode(file.toString(), in.readNBytes(BYTES_MAX)));
             if (json.number("confabPlan") != FORMAT && json.number("confabPlan") != FORMAT_WITH_SAFEGUARDS) {
                 throw new IllegalArgumentException("it is of format " + json.number("confabPlan")

@@ -10,6 +10,7 @@ import dev.confab.internal.replica.DurableFile;
 import dev.confab.internal.text.UserText;
 import dev.confab.model.Token;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -21,6 +22,8 @@ import java.util.Optional;
 
 /** The file that keeps the {@link Position}, locked against other instances until it is closed. Confined to one thread. */
 final class PositionFile implements AutoCloseable {
+
+    private static final int BYTES_MAX = 1 << 20;
 
     private final Path file;
     private final FileChannel lock;
@@ -59,8 +62,8 @@ final class PositionFile implements AutoCloseable {
 
     /** Empty if there is no file. */
     Optional<Position> load() {
-        try {
-            Stored stored = JsonObject.parse(UserText.decodeReplacing(Files.readAllBytes(file)))
+        try (InputStream in = Files.newInputStream(file)) {
+            Stored stored = JsonObject.parse(UserText.decodeReplacing(in.readNBytes(BYTES_MAX)))
                     .as(Stored.class);
             return Optional.of(new Position(
                     stored.cluster(),
