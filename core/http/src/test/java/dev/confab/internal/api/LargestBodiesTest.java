@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends bodies of the largest size, made of the smallest items, to a node that ends if its 256 MB of heap run out. */
-@Tag("slow")
+@Tag("system")
+@Tag("alone")
 class LargestBodiesTest {
     private static final int BYTES_MAX = 16 << 20;
 
