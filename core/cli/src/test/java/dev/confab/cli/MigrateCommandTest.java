@@ -33,6 +33,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Against a stand-in for the old server, which has {@code application.yml} and a file for each application. */
 @Tag("slow")
@@ -44,6 +45,7 @@ final class MigrateCommandTest {
     Path home;
 
     private final Map<String, Map<String, Object>> files = new ConcurrentHashMap<>();
+    private final Map<String, String> storedTexts = new ConcurrentHashMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
     private final Map<String, String> environment = new HashMap<>();
     private volatile int status = 200;
@@ -151,6 +153,67 @@ final class MigrateCommandTest {
                         .isEqualTo("rw-------");
             }
         }
+    }
+
+    @Test
+    void shouldSealWhatTheServerHasDecrypted() {
+        files.put("application", Json.object("hook", "s3cret", "zone", "eu"));
+        files.put("orders", Json.object("pepper", "s3cret", "mode", "fast", "url", "s3cret/${path}", "path", "a"));
+        files.put("orders-prod", Json.object("salt", "s3cret"));
+        files.put("billing", Json.object("pepper", "none"));
+        storedTexts.put("application", "hook: '{cipher}01'\nzone: eu");
+        storedTexts.put(
+                "orders", "pepper: dev\npath: a\n---\npepper: '{cipher}02'\nmode: '{cipher}03'\nurl: '{vault}:a#b'");
+        storedTexts.put("orders-prod", "salt: '{cipher}04'");
+
+        assertThat(move("orders,billing").err()).contains("--public-key", "hook", "pepper");
+        move("orders,billing", publicKey(), "--not-secret=mode,pep*");
+
+        assertThat(written().get("prod/orders/secrets")).containsOnlyKeys("hook", "pepper", "url", "path", "salt");
+        assertThat(written().get("prod")).containsOnlyKeys("zone");
+        assertThat(written().get("prod/billing")).containsEntry("pepper", "none");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"vault:orders", "credhub-orders-prod-main", "aws:secrets:/secret/orders/", "gsm:orders-prod"})
+    void shouldSealAllOfASecretStore(String name) throws IOException {
+        String saved = saved("orders", "prod", Json.object("name", name, "source", Map.of("a", "s3cret", "pin", 1234)));
+
+        run("migrate", saved, "--to=prod", "--out=" + home.resolve("out"), publicKey());
+
+        assertThat(written().get("prod/orders/secrets")).containsOnlyKeys("a", "pin");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "pepper: of another file", "pepper: [malformed"})
+    void shouldWriteNothingIfNoFileShowsWhatWasEncrypted(String stored) {
+        files.put("orders", Json.object("pepper", "s3cret", "size", 7));
+        storedTexts.put("orders", stored);
+
+        Ended ended = move("orders", publicKey(), "--force=placeholder");
+
+        assertThat(ended.exitCode()).isOne();
+        assertThat(ended.err()).contains("may have been encrypted", "--force=plaintext", "orders: pepper\n");
+        assertThat(home.resolve("out")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--json, 1",
+        "--not-secret=z*, 1",
+        "--not-secret=zone, 0",
+        "--secret=*, 0",
+        "--force=plaintext, 0",
+        "--force, 0"
+    })
+    void shouldMoveASavedAnswerOnlyIfTold(String option, int exitCode) throws IOException {
+        String saved = saved("orders", "prod", Json.object("name", "file:/orders.yml", "source", Map.of("zone", "eu")));
+
+        Ended ended = run("migrate", saved, "--to=prod", "--out=" + home.resolve("out"), publicKey(), option);
+
+        assertThat(ended.exitCode()).isEqualTo(exitCode);
+        assertThat(Files.exists(home.resolve("out"))).isEqualTo(exitCode == 0);
     }
 
     @Test
@@ -375,9 +438,10 @@ final class MigrateCommandTest {
                 Json.object("name", "file:/repo/orders-db.yml", "source", Map.of("url", "a")));
         String out = "--out=" + home.resolve("out");
 
-        assertThat(run("migrate", saved, "--to=a", out).err()).contains("--config-name orders=orders-db,orders");
-        run("migrate", saved, "--to=b", out, "--shared-layers");
-        run("migrate", saved, "--to=c", out, "--config-name=orders-db=orders-db,orders", "--shared-layers");
+        assertThat(run("migrate", saved, "--to=a", out, "--force").err())
+                .contains("--config-name orders=orders-db,orders");
+        run("migrate", saved, "--to=b", out, "--shared-layers", "--force");
+        run("migrate", saved, "--to=c", out, "--force", "--config-name=orders-db=orders-db,orders", "--shared-layers");
 
         assertThat(written())
                 .containsOnly(
@@ -482,7 +546,7 @@ final class MigrateCommandTest {
             String profiles, String source, String key, String value, String warning) throws IOException {
         String saved = saved("orders", profiles, Json.object("name", source, "source", Map.of(key, value)));
 
-        Ended ended = run("migrate", saved, "--to=prod", "--out=" + home.resolve("out"));
+        Ended ended = run("migrate", saved, "--to=prod", "--out=" + home.resolve("out"), "--plain-secrets");
 
         assertThat(ended.err()).contains(warning).hasLineCount(warning.isEmpty() ? 0 : 1);
     }
@@ -540,7 +604,12 @@ final class MigrateCommandTest {
     private void serve(HttpExchange exchange) throws IOException {
         requests.add(
                 exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization"));
-        String name = exchange.getRequestURI().getPath().split("/", -1)[1];
+        String path = exchange.getRequestURI().getPath();
+        if (path.endsWith(".yml")) {
+            serveFile(exchange, path.split("/", -1));
+            return;
+        }
+        String name = path.split("/", -1)[1];
         List<String> names = new ArrayList<>(List.of(("application," + name).split(",", -1)));
         Collections.reverse(names);
         var sources = Stream.concat(names.stream().map(one -> one + "-prod"), names.stream())
@@ -554,6 +623,20 @@ final class MigrateCommandTest {
             exchange.getResponseHeaders().add("Location", "/elsewhere");
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
+        }
+    }
+
+    /** As the real one, it prefers the file of a profile, and decrypts unless it is asked for bytes. */
+    private void serveFile(HttpExchange exchange, String[] path) throws IOException {
+        String asked = path[path.length - 1].replace(".yml", "");
+        String file = !path[2].startsWith("default") && files.containsKey(asked + "-prod") ? asked + "-prod" : asked;
+        String plain = Json.write(files.getOrDefault(file, Map.of()));
+        boolean isBinary =
+                "application/octet-stream".equals(exchange.getRequestHeaders().getFirst("Accept"));
+        String text = isBinary ? storedTexts.getOrDefault(file, plain) : plain;
+        try (exchange) {
+            exchange.sendResponseHeaders(files.containsKey(file) && !text.isEmpty() ? 200 : 404, 0);
+            exchange.getResponseBody().write(text.getBytes(UTF_8));
         }
     }
 

@@ -234,8 +234,8 @@ final class RandomMovesTest {
 
     private Outcome move(Map<String, List<MapPropertySource>> answers, Path out, List<String> options)
             throws IOException {
-        List<String> arguments =
-                new ArrayList<>(List.of("migrate", "--to=prod", "--out=" + out, "--keep-order=steps", "--json"));
+        List<String> arguments = new ArrayList<>(
+                List.of("migrate", "--to=prod", "--out=" + out, "--keep-order=steps", "--force=plaintext", "--json"));
         arguments.addAll(options);
         for (var answer : answers.entrySet()) {
             var sources = answer.getValue().stream()

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +47,11 @@ record Answer(
     private static final Pattern SHARED_NAME = Pattern.compile(
             "^overrides$|(?:^|[/\\\\:\\[])application(?:[-,][^/\\\\\\]]*)?(?:\\.\\w+|/[\\w-]*)?(?:]| \\(document|$)");
 
-    /** @param name never printed, since the address of a repository can have a password */
-    record Source(String name, Map<String, String> values) {
+    /**
+     * @param name never printed, since the address of a repository can have a password
+     * @param textKeys those whose values are strings that are not empty; a decrypted value is never a JSON number or boolean
+     */
+    record Source(String name, Map<String, String> values, Set<String> textKeys) {
 
         /** The profiles that a document asks for; none if it always applies. */
         List<String> condition() {
@@ -203,15 +207,21 @@ record Answer(
             throw new IllegalArgumentException("a property source has no values");
         }
         Map<String, String> values = new LinkedHashMap<>();
-        members.forEach(
-                (key, member) -> text(key.toString(), member).ifPresent(text -> values.put(key.toString(), text)));
-        return new Source(String.valueOf(source.get("name")), values);
+        Set<String> textKeys = new HashSet<>();
+        members.forEach((key, member) -> {
+            // The second version of the format wraps each value with its origin.
+            Object value = member instanceof Map<?, ?> wrapped && wrapped.containsKey("origin")
+                    ? wrapped.get("value")
+                    : member;
+            text(key.toString(), value).ifPresent(text -> values.put(key.toString(), text));
+            if (value instanceof String text && !text.isEmpty()) {
+                textKeys.add(key.toString());
+            }
+        });
+        return new Source(String.valueOf(source.get("name")), values, textKeys);
     }
 
-    /** The second version of the format wraps each value with its origin. */
-    private static Optional<String> text(String key, @Nullable Object member) {
-        Object value =
-                member instanceof Map<?, ?> wrapped && wrapped.containsKey("origin") ? wrapped.get("value") : member;
+    private static Optional<String> text(String key, @Nullable Object value) {
         if (Map.of().equals(value) || List.of().equals(value)) {
             return Optional.of("");
         } else if (value instanceof Map || value instanceof List) {

@@ -7,9 +7,11 @@ enum Finding {
     NOT_DECRYPTED(
             "The old server has not decrypted these. Give it their key, and leave spring.cloud.config.server.encrypt.enabled on; or correct or remove them there"),
     UNPROTECTED(
-            "These look like secrets, and the directory is meant for Git. Seal them with --public-key, or give --plain-secrets. This guess can miss some: add them with --secret. If one is not a secret, name it with --not-secret"),
+            "These are secrets or look like it, and the directory is meant for Git. Seal them with --public-key, or give --plain-secrets. Add others with --secret. If one is not a secret, name it with --not-secret"),
+    UNKNOWN_ORIGIN(
+            "These may have been encrypted on the old server: only its files show that, and none that could be read has them. Give the server's address, not a saved answer, and for files in subdirectories also --label. Or name each key with --secret or --not-secret. Or name the secrets with --secret, and give --force=plaintext to write the rest in the clear"),
     CHANGED_PASSWORD(
-            "These passwords have a ${ beside other text, which applications take for a placeholder. If it is text, write $${ on the old server. If it is a placeholder, give --force here, and --force=placeholder to confab plan and confab apply"),
+            "These passwords have a ${ beside other text, which applications take for a placeholder. If it is text, write $${ on the old server. If it is a placeholder, give --force=placeholder here, and to confab plan and confab apply"),
     OTHER_VALUE("These have another value in Confab"),
     MISSING("The old server has these, and Confab does not"),
     ADDED(

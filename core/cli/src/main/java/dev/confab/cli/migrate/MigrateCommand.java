@@ -4,6 +4,9 @@ import dev.confab.LayeredMap;
 import dev.confab.cli.ProgramCommand;
 import dev.confab.cli.Report;
 import dev.confab.cli.sealing.KeyFiles;
+import dev.confab.cli.write.ForceOption;
+import dev.confab.internal.findings.Code;
+import dev.confab.internal.findings.Force;
 import dev.confab.internal.text.Escapes;
 import dev.confab.internal.text.ShellLine;
 import dev.confab.sealing.PublicSealKey;
@@ -105,8 +108,14 @@ public final class MigrateCommand extends ProgramCommand {
             description = "Maps whose order matters, beside those with paths or brackets as keys.")
     private List<String> ordered = new ArrayList<>();
 
-    @Option(names = "--force", description = "Move passwords that have a placeholder beside other text.")
-    private boolean isForced;
+    @Option(
+            names = "--force",
+            arity = "0..1",
+            paramLabel = "CODES",
+            preprocessor = ForceOption.AttachedCodes.class,
+            description =
+                    "Move passwords with a placeholder beside other text (placeholder), values that may have been encrypted (plaintext), or both.")
+    private Force force = Force.NONE;
 
     @Mixin
     private ServerLogin login = new ServerLogin();
@@ -143,11 +152,11 @@ public final class MigrateCommand extends ProgramCommand {
             program().warn(OldClient.TOKEN_WARNING);
         }
         OldValues old = read(layout);
-        if (!isForced) {
+        if (!force.covers(Code.PLACEHOLDER)) {
             Move.refuseChangedPasswords(old, layout);
         }
-        MovedSecrets moved =
-                new MovedSecrets(policy, new KeyPatterns(secrets), new KeyPatterns(notSecrets), old.answers());
+        MovedSecrets moved = new MovedSecrets(
+                policy, force.covers(Code.PLAINTEXT), new KeyPatterns(secrets), new KeyPatterns(notSecrets), old);
         return new Move(directory, layout, moved, new MapOrder(ordered))
                 .run(
                         old,
@@ -201,7 +210,10 @@ public final class MigrateCommand extends ProgramCommand {
             answers.add(several.named(server.ask(several.of(name), active, label)));
             progress("read", answers.size(), names.size());
         }
-        return OldValues.of(answers, name -> server.askIfServed(name, active, label));
+        return OldValues.of(
+                answers,
+                name -> server.askIfServed(name, active, label),
+                (answer, source) -> server.files(answer, source, active, label));
     }
 
     private OldValues readFiles(ConfigNames several) {
@@ -216,7 +228,7 @@ public final class MigrateCommand extends ProgramCommand {
                     "a saved answer has its application, profiles and label; leave out these options");
         }
         several.requireAllAmong(answers);
-        return OldValues.of(answers, name -> Optional.empty());
+        return OldValues.of(answers, name -> Optional.empty(), (answer, source) -> Stream.empty());
     }
 
     /** A list of layers cannot have a name with a comma. Without shared layers, scripts may rely on the namespace {@code PATH/a,b}. */

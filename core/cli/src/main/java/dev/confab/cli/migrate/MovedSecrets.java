@@ -12,19 +12,24 @@ import java.util.Set;
 final class MovedSecrets {
 
     private final SecretPolicy policy;
+    private final boolean mayGuess;
     private final SecretKeys keys;
     private final SecretKeys withoutExemptions;
     private final List<String> warnings = new ArrayList<>();
     private final Findings unprotected = new Findings();
 
     /** @throws IllegalArgumentException if one of {@code named} matches nothing: a mistyped name would leave a secret readable */
-    MovedSecrets(SecretPolicy policy, KeyPatterns named, KeyPatterns exempt, List<Answer> answers) {
+    MovedSecrets(SecretPolicy policy, boolean isForced, KeyPatterns named, KeyPatterns exempt, OldValues old) {
+        List<Answer> answers = old.answers();
+        Origins origins = new Origins(answers, old.files());
         named.unmatched(answers).findFirst().ifPresent(key -> {
             throw new IllegalArgumentException(Escapes.line(unmatched("--secret", key)));
         });
         this.policy = policy;
-        this.keys = new SecretKeys(named, exempt, answers);
-        this.withoutExemptions = exempt.isEmpty() ? keys : new SecretKeys(named, new KeyPatterns(List.of()), answers);
+        this.mayGuess = isForced || policy instanceof SecretPolicy.Plain;
+        this.keys = new SecretKeys(named, exempt, answers, origins);
+        this.withoutExemptions =
+                exempt.isEmpty() ? keys : new SecretKeys(named, new KeyPatterns(List.of()), answers, origins);
         exempt.unmatched(answers).forEach(key -> warnings.add(unmatched("--not-secret", key)));
     }
 
@@ -59,6 +64,12 @@ final class MovedSecrets {
         Set<String> readable = new HashSet<>(values.keySet());
         readable.removeAll(secrets);
         readable.removeAll(sealed.keySet());
+        if (!mayGuess) {
+            unprotected.add(
+                    Finding.UNKNOWN_ORIGIN,
+                    owner,
+                    readable.stream().filter(key -> keys.isInDoubt(key, values.getOrDefault(key, ""))));
+        }
         findings.add(Finding.READABLE_HOST, owner, readable.stream().filter(withoutExemptions::isHost));
         findings.add(
                 Finding.NOT_SECRET, owner, withoutExemptions.in(values).stream().filter(readable::contains));

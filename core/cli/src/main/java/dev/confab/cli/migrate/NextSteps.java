@@ -64,7 +64,7 @@ final class NextSteps {
     String text(List<String> advice) {
         List<String> lines = new ArrayList<>(List.of(
                 "",
-                "Read the files before you commit them. The guess at secrets can miss some: move again with --secret KEY.",
+                "Read the files before you commit them. A secret that the old server had in the clear can be missed: move again with --secret KEY.",
                 "apply removes the keys that a file lacks. If the cluster has values that this directory did not have,",
                 "begin again with confab export --all into an empty directory, and migrate into that.",
                 ""));

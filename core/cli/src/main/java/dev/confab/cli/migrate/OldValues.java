@@ -21,10 +21,11 @@ import java.util.stream.Stream;
  * @param shared the sources that every application gets, the strongest first
  * @param sharedByName for each {@linkplain Answer#otherNames other name}, the further sources that all applications with it get
  */
-record OldValues(List<Answer> answers, List<Source> shared, Map<String, List<Source>> sharedByName) {
+record OldValues(
+        List<Answer> answers, List<Source> shared, Map<String, List<Source>> sharedByName, Origins.StoredFiles files) {
 
     /** @param server asks the old server for a single name; if it gives no answer, sources are matched by their names */
-    static OldValues of(List<Answer> answers, Function<String, Optional<Answer>> server) {
+    static OldValues of(List<Answer> answers, Function<String, Optional<Answer>> server, Origins.StoredFiles files) {
         requireUsable(answers);
         List<Source> shared = sourcesOf(ConfigServer.SHARED_APPLICATION, answers, server);
         Map<String, List<Source>> sharedByName = new TreeMap<>();
@@ -37,7 +38,7 @@ record OldValues(List<Answer> answers, List<Source> shared, Map<String, List<Sou
                                 .toList());
             }
         }
-        return new OldValues(answers, shared, sharedByName);
+        return new OldValues(answers, shared, sharedByName, files);
     }
 
     /** The keys that an application has neither from the shared sources nor from those of these names. */

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Guesses which values are secrets: the old server does not mark those that it has decrypted. Immutable. */
+/** Says which values are secrets: by their origins, and for the rest by a guess. Immutable. */
 final class SecretKeys {
 
     private static final Pattern BARE_PLACEHOLDER = Pattern.compile("\\$\\{[^${}:]++:?}");
@@ -17,6 +17,7 @@ final class SecretKeys {
 
     private final KeyPatterns named;
     private final KeyPatterns exempt;
+    private final Origins origins;
     private final Set<String> referenced = new HashSet<>();
     private final Set<String> hosts = new HashSet<>();
 
@@ -24,12 +25,16 @@ final class SecretKeys {
      * @param named those of {@code --secret}, which always are secrets
      * @param exempt those of {@code --not-secret}. A pattern cancels only the guess from the name, since it may match more than was meant
      */
-    SecretKeys(KeyPatterns named, KeyPatterns exempt, List<Answer> answers) {
+    SecretKeys(KeyPatterns named, KeyPatterns exempt, List<Answer> answers, Origins origins) {
         this.named = named;
         this.exempt = exempt;
+        this.origins = origins;
         for (Answer answer : answers) {
-            SecretReferences references =
-                    new SecretReferences(answer, key -> hasSecretName(key) || named.matches(KeyGroups.uniform(key)));
+            SecretReferences references = new SecretReferences(
+                    answer,
+                    key -> hasSecretName(key)
+                            || named.matches(KeyGroups.uniform(key))
+                            || hasSecretOrigin(key, answer.values().getOrDefault(key, "")));
             referenced.addAll(references.secrets());
             hosts.addAll(references.hosts());
         }
@@ -43,6 +48,7 @@ final class SecretKeys {
             String text = BARE_PLACEHOLDER.matcher(value).replaceAll("");
             boolean isLikely = hasSecretName(key) || referenced.contains(uniform) || containsPassword(key, text);
             if (named.matches(uniform)
+                    || hasSecretOrigin(key, value)
                     || (isLikely
                             && !exempt.hasInFull(uniform)
                             && !NO_SECRET.matcher(text).matches())) {
@@ -50,6 +56,11 @@ final class SecretKeys {
             }
         });
         return secrets;
+    }
+
+    /** Whether the value may have been encrypted, and {@code --not-secret} does not settle that. */
+    boolean isInDoubt(String key, String value) {
+        return origins.isUnknown(key, value) && !exempt.hasInFull(KeyGroups.uniform(key));
     }
 
     /** Whether a secret refers to the key as the scheme or host of a URL. */
@@ -65,6 +76,10 @@ final class SecretKeys {
                         .results()
                         .anyMatch(one -> hasSecretName(one.group(1))
                                 && !NO_SECRET.matcher(one.group(2)).matches());
+    }
+
+    private boolean hasSecretOrigin(String key, String value) {
+        return origins.isSecret(key, value) && !exempt.hasInFull(KeyGroups.uniform(key));
     }
 
     private boolean hasSecretName(String key) {

@@ -26,7 +26,7 @@ public final class ForceOption {
     private Force force = Force.NONE;
 
     /** Takes codes only after an equals sign, so that a bare {@code --force} may stand before an argument that is no code. */
-    static final class AttachedCodes implements IParameterPreprocessor {
+    public static final class AttachedCodes implements IParameterPreprocessor {
 
         @Override
         @SuppressWarnings("JdkObsolete") // picocli's signature

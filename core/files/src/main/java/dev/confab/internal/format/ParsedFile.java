@@ -86,6 +86,14 @@ public final class ParsedFile {
         return new UnusedDocuments(name, unused, activeProfiles(List.of()));
     }
 
+    /** The keys and values of the documents of all profiles. */
+    public List<Map.Entry<String, String>> allEntries() {
+        return documents.stream()
+                .flatMap(document -> document.values().entrySet().stream())
+                .map(entry -> Map.entry(entry.getKey(), entry.getValue().text()))
+                .toList();
+    }
+
     /** Those of the documents of all profiles. */
     public ForeignValues allForeignValues() {
         return new ForeignValues(
