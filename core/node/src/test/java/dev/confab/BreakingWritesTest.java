@@ -187,6 +187,87 @@ final class BreakingWritesTest {
         refusals("plaintext", put(APP, "db.user", "ann"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"hunter2", "hunter2\n", "/x9+Qk3=", "a/b", "k7$${q}", "-----BEGIN KEY-----\nAB"})
+    void shouldRefuseANewPasswordBesideItsSealedLayer(String value) {
+        sealPassword();
+
+        assertThat(warningsIfForced("plaintext", put(APP, "smtp.password", value)))
+                .singleElement()
+                .asString()
+                .contains("smtp.password in " + APP, "write it into " + SECRETS)
+                .doesNotContain(value);
+        assertThat(warnings(put(APP, "smtp.password", "other")))
+                .as("the key is stored")
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "flags.reset-password, true for 10%; false",
+        "flags.reset-password, false;",
+        "show-password, off",
+        "links.reset-password, https://shop.example/reset",
+        "links.reset-password, /account/reset?step=1",
+        "db.secret, classpath:db.txt",
+        "db.secret, secrets/db.txt",
+        "db.secret, C:\\secrets\\db",
+        "errors.password, The password is wrong.",
+        "errors.password, 密码错误",
+        "smtp.password, ${SMTP_PASSWORD}",
+        "smtp.password, ${SMTP_USER}-${smtp.pin}",
+        "smtp.password, ENC(x9Qk3=)",
+        "smtp.password, ''",
+        "password-encoder, bcrypt",
+        "logging.level.shop.password, DEBUG"
+    })
+    void shouldAcceptBesideASealedLayerWhatIsNoPassword(String key, String value) {
+        sealPassword();
+
+        assertThat(put(APP, key, value).commit().join()).isInstanceOf(Outcome.Committed.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"prod", "prod/acme"})
+    void shouldRefuseAnOwnPasswordInThePlaceOfASharedOne(String environment) {
+        String shared = environment + "/shared/secrets";
+        String billing = environment + "/billing";
+        put(billing, "size", "1").put("dev/billing", "size", "1").commit().join();
+        confab.sealing(shared).to(TestSealKey.generate().publicKey()).join();
+        put(shared, "db.password", "old").put(shared, "api-key", "old").commit().join();
+
+        assertThat(refusals("plaintext", put(billing, "db.passWord", "hunter2")))
+                .singleElement()
+                .asString()
+                .contains("seal " + billing + "/secrets");
+        refusals("plaintext", put(billing, "api-key", "hunter2"));
+        refusals("plaintext", put(environment, "smtp.password", "hunter2"));
+        assertThat(warnings(put(billing, "smtp.password", "a").put("dev/billing", "db.password", "a")))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldRefuseANewPasswordByEveryWayButARollback() {
+        long before = app.put("smtp.password", "hunter2").join().revision();
+        app.remove("smtp.password").join();
+        sealPassword();
+
+        refusals("plaintext", app.put("smtp.password", "new"));
+        refusals("plaintext", app.importValues(Map.of("smtp.password", "new"), ImportMode.MERGE));
+        refusals(
+                "plaintext",
+                put(APP, "smtp.password", "new").effectiveAt(Instant.now().plus(HOUR)));
+        refusals(
+                "plaintext",
+                confab.rollout()
+                        .put(APP, "smtp.password", "new")
+                        .steps(Step.parse("1"))
+                        .start());
+        app.rollback().to(before).because("undo").commit().join();
+
+        assertThat(app.toMap()).containsEntry("smtp.password", "hunter2");
+    }
+
     @Test
     void shouldRefuseASealedTextOutsideASeal() {
         String text = SealedText.of(SealedText.keyId(new byte[32]), new byte[64]);

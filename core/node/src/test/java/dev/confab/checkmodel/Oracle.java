@@ -135,6 +135,10 @@ final class Oracle {
             Set<String> sealed = values(after, SEALED).keySet();
             if (sealed.contains(key)) {
                 harm.certain().add(edit + " is plaintext below a sealed value");
+            } else if (edit.namespace().equals(APP)
+                    && key.equals(RandomWrites.PASSWORD)
+                    && before.namespace(APP).value(key) == null) {
+                harm.certain().add(edit + " is a new password beside a sealed layer");
             } else if (key.startsWith(LIST) && sealed.stream().anyMatch(name -> name.startsWith(LIST))) {
                 harm.any().add(edit + " is plaintext below a sealed list, unless that is a map");
             }

@@ -24,9 +24,20 @@ public final class ValueSyntax {
 
     /** Whether that is a password that seems to have a placeholder by chance, which readers would replace. */
     public static boolean changesPassword(String key, String value) {
-        if (!mayHaveSyntax(value) || !PASSWORD.matcher(key).find() || isReference(value)) {
-            return false;
-        }
+        return mayHaveSyntax(value) && isPasswordKey(key) && !isReference(value) && hasOddPlaceholder(value);
+    }
+
+    /** Whether the key ends like that of a password, unlike {@code password-url}. */
+    public static boolean isPasswordKey(String key) {
+        return PASSWORD.matcher(key).find();
+    }
+
+    /** Whether the value has placeholders, and none seems to be there by chance. */
+    public static boolean hasMeantPlaceholder(String value) {
+        return mayHaveSyntax(value.replace("$${", "\0{")) && !hasOddPlaceholder(value);
+    }
+
+    private static boolean hasOddPlaceholder(String value) {
         String unescaped = value.replace("$${", "\0{");
         return ODD_PLACEHOLDER.matcher(unescaped).find() || isUnclosed(unescaped);
     }
@@ -59,9 +70,7 @@ public final class ValueSyntax {
         if (!mayHaveSyntax(value)) {
             return Optional.empty();
         }
-        boolean isSecret = isSealed
-                || SecretNames.looksSecret(key)
-                || PASSWORD.matcher(key).find();
+        boolean isSecret = isSealed || SecretNames.looksSecret(key) || isPasswordKey(key);
         String subject = "the value of " + key + " in " + namespace;
         String unescaped = value.replace("$${", "\0{");
         if (isSecret ? unescaped.contains("${") : isUnreadable(unescaped)) {

@@ -26,13 +26,23 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses the plaintext of a secret that was meant for a sealed namespace: below a sealed value of the same key, or in a new
- * namespace of the same environment, which may be a mistyped one. Like {@link ScheduleWarning}, its texts have no colon before a blank.
+ * Refuses the plaintext of a secret that was meant for a sealed namespace: below a sealed value of the same key, in a new
+ * namespace of the same environment, which may be a mistyped one, or as a new password beside a sealed layer.
+ * Like {@link ScheduleWarning}, its texts have no colon before a blank.
  */
 final class PlaintextCheck implements Check {
 
+    private static final String SHARED = "/shared/secrets";
+
     /** A switch, or a small or round number, as under {@code show-password} or {@code token-expiry}. */
     private static final Pattern SETTING = Pattern.compile("(?i)true|false|-?\\d{1,5}(?:0{2,6})?(?:ms|[smhd])?");
+
+    /** Other values under a name such as {@code reset-password}: a flag, a URL, a path, a sentence, or a ciphertext of Jasypt. */
+    private static final Pattern NO_PASSWORD =
+            Pattern.compile("(?is)on|off|yes|no|enabled|disabled|none|(?:true|false);.*"
+                    + "|[a-z][\\w+.:-]*://.*|(?:file|classpath\\*?):.*"
+                    + "|[.~]{0,2}/[^+=?]*+(?:\\?.*)?|[a-z]:[/\\\\].*|[\\w./-]+/[\\w-]++\\.[a-z]{1,10}"
+                    + "|(?!-----)\\s*+\\S++\\s++\\S.*|.*[\\p{IsHan}\\p{IsKatakana}\\p{IsThai}].*|ENC\\(.*\\)");
 
     @Override
     public Reach reach(State state, Command command, Instant now) {
@@ -45,7 +55,8 @@ final class PlaintextCheck implements Check {
         List<String> sealed = state.seals().directlyAbove(namespace);
         boolean mayHaveSecrets = !sealed.isEmpty()
                 || isNew(state, namespace)
-                || !state.seals().secretsFurtherAbove(namespace).isEmpty();
+                || !state.seals().secretsFurtherAbove(namespace).isEmpty()
+                || !sharedSecrets(state.seals(), namespace).isEmpty();
         return (mayHaveSecrets && SecretNames.looksSecret(key))
                 || sealed.stream()
                         .anyMatch(layer -> !state.namespace(layer)
@@ -66,13 +77,69 @@ final class PlaintextCheck implements Check {
         }
         List<Found> found = new ArrayList<>();
         trial.written().forEach((namespace, values) -> {
-            Optional<Found> hidden = ofHidden(trial, namespace, values);
-            hidden.ifPresent(found::add);
-            if (hidden.map(Found::refusal).isEmpty() && isNew(trial.before(), namespace)) {
-                ofNewNamespace(trial, namespace, values).ifPresent(found::add);
+            List<Found> own = new ArrayList<>();
+            ofHidden(trial, namespace, values).ifPresent(own::add);
+            if (!hasRefusal(own) && isNew(trial.before(), namespace)) {
+                ofNewNamespace(trial, namespace, values).ifPresent(own::add);
             }
+            if (!hasRefusal(own)) {
+                ofNewPasswords(trial, namespace, values).ifPresent(own::add);
+            }
+            found.addAll(own);
         });
         return found;
+    }
+
+    private static boolean hasRefusal(List<Found> found) {
+        return found.stream().anyMatch(one -> one.refusal() != null);
+    }
+
+    /** The namespace's own layer counts by its seal alone, so the refusal says nothing of keys that the writer may not read. */
+    private static Optional<Found> ofNewPasswords(Trial trial, String namespace, Map<String, @Nullable String> values) {
+        Seals seals = trial.after().seals();
+        String own = namespace + "/secrets";
+        List<String> shared =
+                sharedSecrets(seals, namespace).stream().filter(trial.mayRead()).toList();
+        String layer = shared.contains(namespace + SHARED) && !seals.covers(own) ? namespace + SHARED : own;
+        if (seals.covers(namespace) || (!seals.covers(layer) && shared.isEmpty())) {
+            return Optional.empty();
+        }
+        Set<String> keys = new TreeSet<>(values.keySet());
+        keys.removeIf(key -> !mayBePassword(key, values.get(key)) || has(trial.before(), namespace, key));
+        keys.removeIf(key -> !(seals.covers(layer) && ValueSyntax.isPasswordKey(key))
+                && shared.stream().noneMatch(other -> has(trial.after(), other, key)));
+        String advice = seals.covers(layer)
+                ? "write it into " + layer
+                : "change it for all in " + NameList.of(shared) + ", or seal " + layer
+                        + " with confab sealing set and write it there";
+        return keys.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Found.refused(
+                        Code.PLAINTEXT,
+                        names(namespace, keys) + " looks like a new secret beside a sealed layer; " + advice
+                                + ", since the history keeps plaintext for every node to read"));
+    }
+
+    /** The sealed {@code shared/secrets} of the namespace and of its parents: an environment may have several segments. */
+    private static List<String> sharedSecrets(Seals seals, String namespace) {
+        List<String> layers = new ArrayList<>();
+        for (int end = namespace.length(); end > 0; end = namespace.lastIndexOf('/', end - 1)) {
+            layers.add(namespace.substring(0, end) + SHARED);
+        }
+        layers.removeIf(layer -> !seals.covers(layer) || seals.covers(namespace));
+        return layers;
+    }
+
+    private static boolean mayBePassword(String key, @Nullable String value) {
+        return value != null
+                && looksSecret(key, value)
+                && isPlaintext(value)
+                && !ValueSyntax.hasMeantPlaceholder(value)
+                && !NO_PASSWORD.matcher(value).matches();
+    }
+
+    private static boolean has(State state, String namespace, String key) {
+        return !state.namespace(namespace).spellings(KeyGroups.uniform(key)).isEmpty();
     }
 
     private static Optional<Found> ofHidden(Trial trial, String namespace, Map<String, @Nullable String> values) {
@@ -148,11 +215,8 @@ final class PlaintextCheck implements Check {
         Optional<Found> warning = Optional.empty();
         for (String other : state.namespaceNames()) {
             if (state.seals().covers(other) && trial.mayRead().test(other)) {
-                List<String> same = secrets.stream()
-                        .filter(key -> !state.namespace(other)
-                                .spellings(KeyGroups.uniform(key))
-                                .isEmpty())
-                        .toList();
+                List<String> same =
+                        secrets.stream().filter(key -> has(state, other, key)).toList();
                 if (same.isEmpty()) {
                     continue;
                 }

@@ -6,6 +6,7 @@ import dev.confab.model.Pending;
 import dev.confab.testing.TestSealKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +113,32 @@ final class OverrideRoutesTest extends SharedCluster {
 
         assertThat(admin.send(dryRun).is("200").text()).contains("hidden by a sealed value in prod/shop/secrets");
         assertThat(ann.send(dryRun).is("200").text()).doesNotContain("sealed value");
+    }
+
+    @Test
+    void shouldRefuseANewPasswordAlikeWhateverAnUnreadableLayerHas() {
+        for (String layer : new String[] {"prod/live/shared/secrets", "prod/live/shop/secrets"}) {
+            applied(served.voter.sealing(layer).to(TestSealKey.generate().publicKey()));
+            applied(served.voter.map(layer).put("db.password", "old"));
+        }
+        applied(served.voter.map("prod/live/mail").put("size", "1"));
+        applied(served.voter.access().grantExactRead("user:bob", "prod/live/mail"));
+        applied(served.voter.access().grantExactRead("user:bob", "prod/live/shop"));
+        applied(served.voter.access().enforce());
+        ApiClient bob = new ApiClient(served.port, served.issuer.token("bob"));
+        Function<String, String> ask = key -> bob.send("PUT keys/prod/live/" + key + ".password?dryRun=true new")
+                .is("200")
+                .text();
+
+        assertThat(admin.send("PUT keys/prod/live/mail/db.password new")
+                        .is("422 breaking-write")
+                        .text())
+                .contains("plaintext");
+        assertThat(ask.apply("mail/db")).doesNotContain("plaintext", "secrets");
+        assertThat(ask.apply("shop/db").replace("db.password", "mq.password"))
+                .isEqualTo(ask.apply("shop/mq"))
+                .contains("plaintext")
+                .doesNotContain("shared");
     }
 
     @ParameterizedTest
