@@ -168,6 +168,16 @@ final class FileWriteChecksTest {
         assertThat(orders.toMap()).containsEntry("host", "localhost");
     }
 
+    @Test
+    void shouldPublishNoNewPasswordBesideASealedLayer() {
+        confab.sealing("prod/orders/secrets").to(KEY.publicKey()).join();
+
+        FileSource source = confab.publishFrom(source("smtp.password: hunter2").build());
+
+        assertThat(problem(source)).contains("prod/orders/secrets").doesNotContain("hunter2");
+        assertThat(orders.toMap()).isEmpty();
+    }
+
     private FileSourceOptions.Builder source(String text) {
         return FileSourceOptions.file(write(text), "prod/orders", REPLACE);
     }

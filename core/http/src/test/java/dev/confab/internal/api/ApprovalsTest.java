@@ -34,6 +34,7 @@ import dev.confab.model.Outcome;
 import dev.confab.model.Pending;
 import dev.confab.rollout.Audience;
 import dev.confab.rollout.Step;
+import dev.confab.testing.TestSealKey;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -234,6 +235,17 @@ final class ApprovalsTest {
                 .isEqualTo(recent);
 
         bob.send(approval(""), "If-Match", recent).is("200");
+    }
+
+    @Test
+    void shouldNotWriteANewPasswordBesideASealedLayer() {
+        voter.sealing(target + "/secrets")
+                .to(TestSealKey.generate().publicKey())
+                .join();
+        propose(dev, "{'values':{'smtp.password':'hunter2'}}", "{}");
+
+        assertThat(approve(bob, "").is("422 breaking-write").text()).contains("plaintext");
+        assertThat(voter.map(target).toMap()).doesNotContainKey("smtp.password");
     }
 
     @Test
