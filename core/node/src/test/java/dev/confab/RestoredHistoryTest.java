@@ -23,13 +23,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lone voter is restored while a follower runs, which has a write that the backup lacks. */
 @Tag("cluster")
@@ -97,7 +97,7 @@ final class RestoredHistoryTest {
 
         Confab earlier = start(voter("earlier"));
 
-        await().until(() -> earlier.status().problem().orElse("").contains("--above"));
+        await().until(() -> earlier.status().problem().orElse("").contains("takes no more writes"));
     }
 
     @Test
@@ -117,20 +117,51 @@ final class RestoredHistoryTest {
     }
 
     @Test
-    void shouldSayHowToOutrankTheEpochOfAWrongClock() {
+    void shouldKeepAWriteOnAllVotersThatMeetTheEpochOfAWrongClockUntilOneIsRecovered() {
         restore("by-wrong-clock", WRONG_CLOCK);
+        follower.close();
+        follower = start(peer("follower").listen(followerAddress).seeds(seed));
         put("mistake again");
-        voter.close();
-        Confab.restore(voter("outranked").build(), backup);
+        follower.close();
+        restore("outranked", 0);
+        List<ConfabOptions.Builder> others =
+                List.of(peer("b").seeds(seed), peer("c").seeds(seed));
+        List<Confab> voters = List.of(voter, start(others.get(0)), start(others.get(1)));
+        await().until(() ->
+                voters.stream().allMatch(each -> each.status().voters().size() == 3));
+        voters.get(1).map("app").put("a", "acknowledged").join();
+
+        follower = start(peer("follower").listen(followerAddress).seeds(seed));
+
+        for (Confab each : voters) {
+            await().until(() -> each.status().problem().orElse("").contains("epoch " + (WRONG_CLOCK + 1)));
+            await().until(() -> each.map("app").get("a", "").equals("acknowledged"));
+            assertThatThrownBy(() -> each.map("app").put("a", "more").join()).hasMessageContaining("confab recover");
+        }
+        voters.forEach(Confab::close);
+        Confab.recover(
+                voter("outranked").build(),
+                Recovery.look().survey(Duration.ofSeconds(2)).force());
         voter = start(voter("outranked"));
-        await().until(() -> voter.status().problem().orElse("").contains("--above"));
-        Matcher advice = Pattern.compile("--above (\\d+)")
-                .matcher(voter.status().problem().orElseThrow());
-        assertThat(advice.find()).isTrue();
+        await().until(() -> follower.map("app").get("a", "").equals("acknowledged"));
+        put("more");
+        Confab returned = start(others.get(0));
+        await().until(() -> returned.head().equals(voter.head()));
+        assertThat(returned.status().problem().orElse("")).doesNotContain("takes no more writes");
+    }
 
-        restore("advised", Long.parseLong(advice.group(1)));
+    @ParameterizedTest
+    @ValueSource(longs = {0, WRONG_CLOCK})
+    void shouldFollowARestoreThatARestoredVoterHasMissed(long above) {
+        restore("away", 0);
+        put("given up");
+        restore("later", above);
+        put("later");
+        voter.close();
 
-        await().until(() -> follower.map("app").get("a", "").equals("saved"));
+        Confab returned = start(voter("away"));
+
+        await().until(() -> returned.map("app").get("a", "").equals("later"));
     }
 
     @Test
@@ -230,6 +261,10 @@ final class RestoredHistoryTest {
     private void put(String value) {
         voter.map("app").put("a", value).join();
         await().until(() -> follower.head().equals(voter.head()));
+    }
+
+    private ConfabOptions.Builder peer(String name) {
+        return ConfabOptions.builder().node(name).listen(FreePorts.address()).dataDirectory(home.resolve(name));
     }
 
     private ConfabOptions.Builder voter(String directory) {

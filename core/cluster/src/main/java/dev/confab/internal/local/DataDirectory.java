@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * replica.snapshot   the replica's copy; .previous the one before it, .damaged-1 and so on what could not be used
  * history/           the commits that led to the copy, and copies of labelled revisions
  * closed             on a pod, the last epoch that ended in order
+ * rival              a higher epoch that this voter has refused
  * fellows            where the other voters were last
  * ledger/            the voter's log, term, vote and snapshots
  * ledger-2/          the same for the second epoch, and so on: what an earlier epoch agreed on is never touched again
@@ -47,7 +48,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /** What a node writes here. The application may keep files of its own beside them. */
     private static final Pattern OWN_FILES = Pattern.compile("node\\.lock|replica\\.snapshot.*|ledger(-\\d+)?(/.*)?"
-            + "|(identity|fellows|joined|closed|trials)(\\.tmp)?"
+            + "|(identity|fellows|joined|closed|rival|trials)(\\.tmp)?"
             + "|history(/kept)?(/[^/]+\\.(history|label|awaited)(\\.[^/]+)?)?");
 
     private final Path path;

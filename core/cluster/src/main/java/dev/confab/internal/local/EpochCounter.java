@@ -47,11 +47,6 @@ public record EpochCounter(long value, long clockValue) {
                 : "";
     }
 
-    /** Whether a right clock can have given that counter between those two times. */
-    public static boolean isFromBetween(long counter, Instant from, Instant to) {
-        return counter > clockAt(from) && counter <= clockAt(to) + 1;
-    }
-
     /** Blocks until the clock gives a higher counter, so that a restore right after this one gets another. Two seconds at most. */
     public void awaitPassed() {
         long leftMillis = TimeUnit.SECONDS.toMillis(ORIGIN_SECONDS + value + 1) - System.currentTimeMillis();

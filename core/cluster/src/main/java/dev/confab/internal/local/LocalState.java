@@ -38,6 +38,7 @@ public final class LocalState {
     private final Identity identity;
     private final ClusterBinding clusterBinding;
     private final Replica replica;
+    private final RivalEpoch rivalEpoch;
     private final History history;
     private final StableView view;
     private final DelayedExecutor disk;
@@ -91,6 +92,7 @@ public final class LocalState {
         this.identity = directory == null ? unkept : directory.identity();
         this.clusterBinding = new ClusterBinding(identity, directory, threads, first, onKnown);
         this.replica = new Replica(options.node(), first, ReplicaLimits.DEFAULT);
+        this.rivalEpoch = new RivalEpoch(directory, replica, disk);
         this.history = directory == null
                 ? History.inMemory(options.node(), options.history(), first, disk)
                 : History.in(history(directory), options.node(), options.history(), first, disk);
@@ -136,6 +138,10 @@ public final class LocalState {
 
     public Replica replica() {
         return replica;
+    }
+
+    public RivalEpoch rivalEpoch() {
+        return rivalEpoch;
     }
 
     /** What the replica was. */

@@ -15,12 +15,14 @@ import dev.confab.internal.state.codec.StateCodec;
 import dev.confab.model.ChainMismatchException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /** The replica as the broadcast sees it: commits as opaque entries, the state as a snapshot. Confined to the node loop. */
-public record ReplicaLog(Replica replica, ClusterBinding clusterBinding, PreparedEpoch prepared) implements EntryLog {
+public record ReplicaLog(Replica replica, ClusterBinding clusterBinding, PreparedEpoch prepared, RivalEpoch rival)
+        implements EntryLog {
 
     @Override
     public Head head() {
@@ -83,7 +85,7 @@ public record ReplicaLog(Replica replica, ClusterBinding clusterBinding, Prepare
 
     @Override
     public boolean accepts(Head offered) {
-        return prepared.accepts(head(), offered);
+        return prepared.accepts(head(), offered) && !rival.has(offered);
     }
 
     @Override
@@ -111,6 +113,7 @@ public record ReplicaLog(Replica replica, ClusterBinding clusterBinding, Prepare
             return state.head().equals(snapshot.head())
                     && accepts(state.head())
                     && !clusterBinding.isForeign(state)
+                    && !rival.refuses(state, Instant.now())
                     && replica.jump(state);
         } catch (MalformedException | IOException e) {
             return false;

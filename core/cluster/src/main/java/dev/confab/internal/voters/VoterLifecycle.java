@@ -10,7 +10,6 @@ import dev.confab.internal.gossip.membership.FoundingRecord;
 import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.leader.CommitPublisher;
 import dev.confab.internal.local.DataDirectory;
-import dev.confab.internal.local.EpochCounter;
 import dev.confab.internal.local.Identity;
 import dev.confab.internal.local.PreparedEpoch;
 import dev.confab.internal.raft.Ledger;
@@ -18,11 +17,9 @@ import dev.confab.internal.raft.VoterId;
 import dev.confab.internal.raft.Voters;
 import dev.confab.internal.state.ClusterSettings;
 import dev.confab.internal.state.Continuations;
-import dev.confab.internal.state.Timeline;
 import dev.confab.internal.text.Log;
 import dev.confab.internal.text.ReleasedText;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +45,6 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
     private final ReleaseCheck releaseCheck;
     private final BlockedVoter blockedVoter;
     private final PreparedEpoch prepared;
-    private final Instant started;
     private boolean wasOutdated;
     private volatile @Nullable String notice;
     private volatile Supplier<Optional<String>> shortage = Optional::empty;
@@ -63,7 +59,6 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         this.founding = new FoundingExecutor(context, own, this::startVoting);
         this.releaseCheck = new ReleaseCheck(context.replica(), context.peerProgress());
         this.blockedVoter = new BlockedVoter(context.options().node(), this::askWhoVotes);
-        this.started = context.clock().instant();
         this.prepared = PreparedEpoch.in(context.directory());
         DataDirectory directory = context.directory();
         if (directory != null && directory.failure().isPresent()) {
@@ -379,12 +374,7 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         }
         String what = "this node voted in an earlier epoch, and the cluster was recovered into epoch " + epoch()
                 + " elsewhere, so it follows without a vote; what it agreed on before is kept in " + directory.path();
-        if (isOutranked()) {
-            say("this node began epoch " + voted + " with a restore or a recovery, but other nodes have epoch "
-                    + epoch()
-                    + ", so it has their values and no vote; check the clocks, and restore into an empty directory"
-                    + " with --above " + epoch());
-        } else if (context.options().isReplaceable()
+        if (context.options().isReplaceable()
                 && Continuations.isAutomatic(context.replica().state())) {
             log.info(
                     "[{}] another pod has continued the cluster in epoch {}; this one may get a vote there",
@@ -395,14 +385,6 @@ public final class VoterLifecycle implements VoterLookup.Part, Steppable {
         } else {
             say(what + ": compare it where writes are missed, then " + renewal());
         }
-    }
-
-    /** Whether the epoch that this run was to begin has lost to one that is neither its continuation nor an operator's later step. */
-    private boolean isOutranked() {
-        long rival = new Timeline(context.replica().state()).firstEpoch().counter();
-        return !prepared.wasStarted()
-                && rival != prepared.counter()
-                && !EpochCounter.isFromBetween(rival, started, context.clock().instant());
     }
 
     /** How an operator gives this node a new identity. Nobody can empty the directory of a running pod. */

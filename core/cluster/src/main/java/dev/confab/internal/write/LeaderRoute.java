@@ -47,6 +47,7 @@ public final class LeaderRoute implements Route {
     private final LeaderLookup lookup;
     private volatile Supplier<BackupState> ownBackups = () -> BackupState.UNUSED;
     private volatile BackupState leadersBackups = BackupState.UNUSED;
+    private volatile Supplier<Optional<String>> writeRefusal = Optional::empty;
     private volatile @Nullable Membership member;
     private volatile @Nullable PeerId hint;
     private volatile @Nullable Confirmation confirmed; // the hint, if that node itself answered as the leader
@@ -76,6 +77,15 @@ public final class LeaderRoute implements Route {
     /** Sets what this node says of the backups while it leads. */
     public void reportBackups(Supplier<BackupState> state) {
         ownBackups = state;
+    }
+
+    /** While that reason is present, this node takes no attempt from its peers. */
+    public void refuseWritesWhile(Supplier<Optional<String>> reason) {
+        writeRefusal = reason;
+    }
+
+    public Optional<String> writeRefusal() {
+        return writeRefusal.get();
     }
 
     /** What the leader said with its last answer. */
@@ -247,7 +257,7 @@ public final class LeaderRoute implements Route {
         Attempt attempt = Attempt.read(reader);
         byte[] items = reader.readRaw(reader.remaining());
         Ledger own = ledger();
-        if (own == null || (token.isPresent() && !own.isLeader())) {
+        if (own == null || writeRefusal().isPresent() || (token.isPresent() && !own.isLeader())) {
             return referral();
         }
         return prove(from.certificate(), token)

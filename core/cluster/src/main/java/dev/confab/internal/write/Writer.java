@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ public final class Writer {
     private final LongSupplier nanoTime;
     private final Function<WaitFor, CompletableFuture<Void>> shown;
     private final Set<Written> open = ConcurrentHashMap.newKeySet();
+    private volatile Supplier<Optional<String>> refusal = Optional::empty;
     private volatile Notices notices = (command, outcome, done) -> done.complete(outcome);
 
     /** What maps must show before the caller is answered. */
@@ -84,6 +86,11 @@ public final class Writer {
         notices = last;
     }
 
+    /** While that reason is present, every command but a sync fails at once. */
+    public void refuseWhile(Supplier<Optional<String>> reason) {
+        refusal = reason;
+    }
+
     void observeSending(CommandSender.Observer observer) {
         commandSender.observe(observer);
     }
@@ -114,8 +121,11 @@ public final class Writer {
     }
 
     private CompletableFuture<Outcome> write(Requester by, Command command, Deadline deadline, WaitFor waitFor) {
-        Optional<RuntimeException> unsupported =
-                unsupported(command, replica.state().settings());
+        Optional<RuntimeException> unsupported = unsupported(
+                        command, replica.state().settings())
+                .or(() -> refusal.get()
+                        .filter(why -> !(command instanceof Command.Sync))
+                        .map(why -> new NoQuorumException("nothing was written: " + why, null)));
         if (unsupported.isPresent()) {
             return CompletableFuture.failedFuture(unsupported.get());
         }

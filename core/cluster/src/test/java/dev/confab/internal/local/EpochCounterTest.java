@@ -25,15 +25,6 @@ final class EpochCounterTest {
         assertThat(counter.isAheadOfClock()).isEqualTo(isAhead);
     }
 
-    @ParameterizedTest
-    @CsvSource({"86400, false", "86401, true", "86411, true", "86412, false"})
-    void shouldKnowTheCountersThatAClockGaveBetweenTwoTimes(long counter, boolean isBetween) {
-        Instant from = Instant.parse("2026-01-02T00:00:00Z");
-
-        assertThat(EpochCounter.isFromBetween(counter, from, from.plusSeconds(10)))
-                .isEqualTo(isBetween);
-    }
-
     /** Otherwise two restores of one copy within a second would begin epochs with the same counter. */
     @Test
     void shouldWaitUntilTheClockGivesAHigherCounter() {

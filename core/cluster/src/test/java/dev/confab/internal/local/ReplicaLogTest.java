@@ -20,7 +20,8 @@ final class ReplicaLogTest {
 
     private final CommitHistory history = CommitHistory.founded().grow(5);
     private final Replica replica = new Replica(PeerId.of("a"), history.stateAt(3), ReplicaLimits.DEFAULT);
-    private final ReplicaLog log = new ReplicaLog(replica, null, PreparedEpoch.NONE);
+    private final RivalEpoch rival = new RivalEpoch(null, replica, (task, delay) -> {});
+    private final ReplicaLog log = new ReplicaLog(replica, null, PreparedEpoch.NONE, rival);
 
     @Test
     void shouldBeContinuedByTheNextCommitsWithoutApplyingThem() {
@@ -30,7 +31,7 @@ final class ReplicaLogTest {
 
     @Test
     void shouldTakeNothingFromPeersBeforeTheFirstCommitOfAPreparedEpoch() {
-        ReplicaLog restored = new ReplicaLog(replica, null, new PreparedEpoch(9, false));
+        ReplicaLog restored = new ReplicaLog(replica, null, new PreparedEpoch(9, false), rival);
 
         restored.offer(entry(4));
 
@@ -40,7 +41,7 @@ final class ReplicaLogTest {
 
     @Test
     void shouldTakeOnlyThePreparedEpochFromPeersAfterARestart() {
-        ReplicaLog restarted = new ReplicaLog(replica, null, new PreparedEpoch(9, true));
+        ReplicaLog restarted = new ReplicaLog(replica, null, new PreparedEpoch(9, true), rival);
 
         assertThat(restarted.accepts(headIn(8))).isFalse();
         assertThat(restarted.accepts(headIn(9))).isTrue();

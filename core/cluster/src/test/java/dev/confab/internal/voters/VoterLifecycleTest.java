@@ -36,6 +36,7 @@ import dev.confab.internal.local.PeerRejections;
 import dev.confab.internal.local.PreparedEpoch;
 import dev.confab.internal.local.Readiness;
 import dev.confab.internal.local.ReplicaLog;
+import dev.confab.internal.local.RivalEpoch;
 import dev.confab.internal.local.TransportSecurity;
 import dev.confab.internal.raft.FakeLedger;
 import dev.confab.internal.raft.Ledger;
@@ -138,7 +139,11 @@ final class VoterLifecycleTest {
                 self,
                 MembershipOptions.of(List.of(), MembershipOptions.MEMBERS_MAX),
                 Formation.settled(founder(transport, "a"), founding()),
-                new ReplicaLog(replica, clusterBinding, PreparedEpoch.NONE),
+                new ReplicaLog(
+                        replica,
+                        clusterBinding,
+                        PreparedEpoch.NONE,
+                        new RivalEpoch(null, replica, (task, delay) -> {})),
                 transport,
                 threads.loop(),
                 AgeClock.system(),

@@ -4,6 +4,7 @@ import static dev.confab.internal.client.HistoryReader.MARK;
 import static dev.confab.internal.client.HistoryReader.PROD;
 import static dev.confab.testing.TestCluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.confab.Confab;
@@ -14,6 +15,7 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.internal.client.HistoryReader.Copy;
 import dev.confab.internal.client.HistoryReader.Position;
 import dev.confab.model.IndeterminateWriteException;
+import dev.confab.model.NoQuorumException;
 import dev.confab.model.StaleViewException;
 import dev.confab.model.Token;
 import dev.confab.rollout.Adoption;
@@ -39,8 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Random writes, backups, restores, recoveries, foundings and outages on two sites, so also twice in a row and beside a living old cluster.
- * After each step every reader has the values of the history that it should be in, or reports a problem, and no wait has passed wrongly. A
- * failure prints its steps.
+ * After each step every reader has the values of the history that it should be in, or reports a problem, and no wait has passed wrongly. At
+ * the end a wrong clock numbers a restore. A failure prints its steps.
  */
 @Tag("cluster")
 @Tag("slow")
@@ -88,7 +90,10 @@ final class HistoriesModelTest {
     private enum Beginning {
         RESTORE,
         RECOVERY,
-        FOUNDING
+        FOUNDING,
+        RESTORE_BY_WRONG_CLOCK;
+
+        static final List<Beginning> BY_RIGHT_CLOCK = List.of(RESTORE, RECOVERY, FOUNDING);
     }
 
     @AfterEach
@@ -106,6 +111,7 @@ final class HistoriesModelTest {
             for (int i = 0; i < STEPS; i++) {
                 step();
             }
+            restoreAfterAWrongClock(pick(sites));
         } catch (AssertionError | RuntimeException e) {
             throw new AssertionError("seed " + seed + ", after " + steps + ": " + e.getMessage(), e);
         }
@@ -128,10 +134,10 @@ final class HistoriesModelTest {
         int kind = live.containsKey(site) ? random.nextInt(10) : 0;
         if (kind < 5) {
             Backup backup = pick(backups);
-            begin(site, pick(List.of(Beginning.values())), backup);
+            begin(site, pick(Beginning.BY_RIGHT_CLOCK), backup);
             if (random.nextInt(3) == 0) {
                 check();
-                begin(site, pick(List.of(Beginning.values())), backup);
+                begin(site, pick(Beginning.BY_RIGHT_CLOCK), backup);
             }
         } else if (kind < 7) {
             outage(site);
@@ -149,28 +155,73 @@ final class HistoriesModelTest {
         Map<Copy, Subscription> early = new HashMap<>();
         site.onLaunch = launched -> early.putAll(resumeAll(launched));
         Head named = switch (how) {
-            case RESTORE -> site.restore(backup.folder());
+            case RESTORE -> site.restore(backup.folder(), Duration.ZERO);
+            case RESTORE_BY_WRONG_CLOCK -> site.restore(backup.folder(), Duration.ofHours(1 + random.nextInt(10_000)));
             case RECOVERY -> site.recover(backup.folder());
             case FOUNDING -> {
                 site.found(backup.folder());
                 yield backup.head();
             }
         };
-        Map<String, String> values = histories
-                .get(named.epoch())
-                .byRevision()
-                .floorEntry(named.revision())
-                .getValue();
+        Map<String, String> values = valuesAt(named);
         site.voter.confab.sync().join();
         assertThat(site.voter.confab.map(PROD).toMap()).as("the first values").isEqualTo(values);
         awaitValues(early, values, site.voter);
         onBegun(site, values);
     }
 
-    private void onBegun(HistorySite site, Map<String, String> values) {
+    private Map<String, String> valuesAt(Head head) {
+        return histories
+                .get(head.epoch())
+                .byRevision()
+                .floorEntry(head.revision())
+                .getValue();
+    }
+
+    /** The follower keeps the counter of a wrong clock, and meets a later restore only after that has acknowledged writes. */
+    private void restoreAfterAWrongClock(HistorySite site) throws IOException {
+        Backup backup = pick(backups);
+        begin(site, Beginning.RESTORE_BY_WRONG_CLOCK, backup);
+        if (!site.canFollowerFollow()) {
+            site.replaceFollower();
+        }
+        check();
+        Epoch wrong = site.voter.confab.head().epoch();
+
+        steps.add("RESTORE by a right clock as h" + histories.size());
+        Map<String, String> restored = valuesAt(site.restoreUnheard(backup.folder()));
+        site.voter.confab.sync().join();
+        addHistory(site, restored);
+        write(site);
+        Epoch own = site.voter.confab.head().epoch();
+        Map<String, String> acknowledged = live.get(site).values();
+        for (int i = random.nextInt(2); i < 2; i++) {
+            steps.add("restart beside the follower");
+            site.stopVoter();
+            site.startBesideFollower();
+            Confab voter = site.voter.confab;
+            await().atMost(SETTLE_MAX)
+                    .until(() -> voter.status().problem().orElse("").contains("epoch " + wrong.counter()));
+            assertThat(voter.map(PROD).toMap()).as("the acknowledged values").isEqualTo(acknowledged);
+            assertThat(voter.status().problem().orElseThrow()).contains("epoch " + own.counter(), "confab recover");
+            assertThatThrownBy(() -> write(site)).hasCauseInstanceOf(NoQuorumException.class);
+        }
+
+        steps.add("the way out");
+        site.recoverInPlace();
+        site.voter.confab.sync().join();
+        onBegun(site, acknowledged);
+        check();
+    }
+
+    private void addHistory(HistorySite site, Map<String, String> values) {
         History history = new History("h" + histories.size(), new TreeMap<>(Map.of(0L, values)));
         assertThat(histories.put(site.voter.confab.head().epoch(), history)).isNull();
         live.put(site, history);
+    }
+
+    private void onBegun(HistorySite site, Map<String, String> values) {
+        addHistory(site, values);
         if (site.follower == null || (!site.canFollowerFollow() && random.nextInt(3) == 0)) {
             site.replaceFollower();
         }

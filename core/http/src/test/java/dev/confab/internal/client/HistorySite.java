@@ -8,11 +8,13 @@ import dev.confab.ConfabOptions;
 import dev.confab.Recovery;
 import dev.confab.fixtures.FreePorts;
 import dev.confab.gossip.wire.Head;
+import dev.confab.internal.local.EpochCounter;
 import dev.confab.runtime.NewerBackups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -62,19 +64,39 @@ final class HistorySite implements AutoCloseable {
     }
 
     /** Returns the head that the command has named. */
-    Head restore(Path saved) throws IOException {
-        useNewFiles();
-        Head named = Confab.restore(
-                        voterOptions().build(), saved.resolve("by-hand.backup").toString(), NewerBackups.REFUSE)
-                .head();
+    Head restore(Path saved, Duration clockLead) throws IOException {
+        long above = clockLead.isZero() ? 0 : EpochCounter.clockAt(Instant.now().plus(clockLead));
+        Head named = prepareRestore(saved, above);
         startBesideFollower();
         return named;
+    }
+
+    /** Starts the restored voter at an address that the follower does not know. A restart ends that. */
+    Head restoreUnheard(Path saved) throws IOException {
+        Head named = prepareRestore(saved, 0);
+        String elsewhere = FreePorts.address();
+        voter = new HistoryReader(
+                name + "-voter", cluster.start(voterOptions().listen(elsewhere).seeds(elsewhere)));
+        return named;
+    }
+
+    private Head prepareRestore(Path saved, long above) throws IOException {
+        useNewFiles();
+        String file = saved.resolve("by-hand.backup").toString();
+        return Confab.restore(voterOptions().build(), file, NewerBackups.REFUSE, above)
+                .head();
     }
 
     /** Returns the head that the command has named. It is the follower's if that is newer than the saved directory. */
     Head recover(Path saved) throws IOException {
         useNewFiles();
         copy(saved.resolve("data"), files.resolve("data"));
+        return recoverInPlace();
+    }
+
+    /** Stops the voter and recovers on its directory. */
+    Head recoverInPlace() {
+        stopVoter();
         Recovery forced = Recovery.look().survey(Duration.ofSeconds(2)).force();
         Head named = Confab.recover(besideFollower().build(), forced).kept();
         startBesideFollower();
@@ -104,7 +126,7 @@ final class HistorySite implements AutoCloseable {
         voter.confab.awaitLive(PATIENCE);
     }
 
-    private void startBesideFollower() {
+    void startBesideFollower() {
         Confab launched = cluster.launch(besideFollower());
         onLaunch.accept(launched);
         voter = new HistoryReader(name + "-voter", launched.awaitReady(PATIENCE));

@@ -59,6 +59,9 @@ final class Agreement {
                 publisher,
                 new VoterChangeNotifier(context.options().node(), network.peerWatches, gossip::addressOf)::hear);
         voting.complete(lifecycle);
+        local.rivalEpoch()
+                .askForLeader(
+                        () -> lifecycle.isVoting() && context.route().leader().isPresent());
         this.protocol = new VoterProtocol(
                 context,
                 lifecycle,

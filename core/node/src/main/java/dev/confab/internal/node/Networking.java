@@ -115,6 +115,7 @@ final class Networking {
                 callers,
                 made::addressOf,
                 new LeaderSearch(new LeaderCandidates(made, transport, options.seeds()), System::nanoTime, random));
+        route.refuseWritesWhile(local.rivalEpoch()::problem);
         this.survey = new Survey(name, transport, loop, System::nanoTime);
         this.histories = new HistoryExchange(made, transport, route::leader, random);
         transport.accept(); // only now can gossip refuse a peer

@@ -119,7 +119,11 @@ final class NodeNetwork {
                 self,
                 membership(options, local.directory()),
                 formation(options, local, self, random),
-                new ReplicaLog(local.replica(), local.clusterBinding(), PreparedEpoch.in(local.directory())),
+                new ReplicaLog(
+                        local.replica(),
+                        local.clusterBinding(),
+                        PreparedEpoch.in(local.directory()),
+                        local.rivalEpoch()),
                 transport,
                 loop,
                 AgeClock.system(),

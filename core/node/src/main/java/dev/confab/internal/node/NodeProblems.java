@@ -35,6 +35,7 @@ record NodeProblems(
         return context.readiness()
                 .failure()
                 .or(context.threads().supervisor()::problem)
+                .or(local.rivalEpoch()::problem)
                 .or(voting::notice)
                 .or(voting::missingVote)
                 .or(local::failure)

@@ -51,6 +51,7 @@ final class Writing {
                 },
                 threads.supervisor().watch("the sender of writes"));
         this.writer = new Writer(sender, replica, catchUp, threads, System::nanoTime, shown);
+        writer.refuseWhile(context.route()::writeRefusal);
         writer.finishBy(new BackupNotices(context.route()));
         ViewAge age = context.gossip().viewAge();
         RecentView view = new RecentView(writer, replica, age::nanos, age.clock()::nanos);

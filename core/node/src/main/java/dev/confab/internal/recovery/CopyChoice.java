@@ -36,6 +36,7 @@ final class CopyChoice {
     static final long EPOCH_LEAD_MAX = 1_000_000;
 
     private final NodeOptions options;
+    private final long rival;
     private final List<PeerCopy> peers;
     private final List<PeerId> silent;
     private final Function<PeerCopy, Backup> download;
@@ -48,11 +49,18 @@ final class CopyChoice {
     /**
      * Begins with the copy of a node that has caught up with the peers that it believes.
      *
+     * @param rival the counter of the epoch that the node has refused, or 0; copies of it and of those between are given up
      * @param download blocks to fetch a follower's copy
      */
-    CopyChoice(NodeOptions options, Backup own, CopySurvey.Result surveyed, Function<PeerCopy, Backup> download) {
+    CopyChoice(
+            NodeOptions options,
+            Backup own,
+            long rival,
+            CopySurvey.Result surveyed,
+            Function<PeerCopy, Backup> download) {
         this.options = options;
         this.kept = own;
+        this.rival = rival;
         this.peers = surveyed.copies();
         this.silent = surveyed.silent();
         this.download = download;
@@ -72,11 +80,14 @@ final class CopyChoice {
         backups.ifPresentOrElse(this::takeBackupIfNewer, () -> notes.add("no backups directory was checked"));
         requireCaughtUp();
         noteSilent();
+        if (rival > 0) {
+            notes.add("what only the nodes in epoch " + rival + " have is lost");
+        }
         untrusted.trusted().ifPresent(this::takeFollowerIfNewer);
         discardOrRefuse(untrusted);
         Rules.requireKnown(kept.state(), source);
         long known = Math.max(
-                head().epoch().counter(),
+                Math.max(rival, head().epoch().counter()),
                 backups.map(BackupCatalog::highestEpoch).orElse(0L));
         long plausible = Math.max(known, EpochCounter.clockAt(Instant.now())) + EPOCH_LEAD_MAX;
         long highest = peers.stream()
@@ -130,9 +141,9 @@ final class CopyChoice {
                 .filter(file -> !newest.map(BackupCatalog.Found::file).equals(Optional.of(file)))
                 .ifPresent(file -> notes.add(
                         "the last backup, " + file + ", is of another cluster or an older epoch and is not used"));
-        newest.filter(found -> head().isBehind(found.backup().state().head())).ifPresent(found -> {
-            replace(found.backup(), "backup " + found.file());
-        });
+        newest.filter(found -> head().isBehind(found.backup().state().head()))
+                .filter(found -> !isGivenUp(found.backup().state().head()))
+                .ifPresent(found -> replace(found.backup(), "backup " + found.file()));
     }
 
     private void noteSilent() {
@@ -208,8 +219,14 @@ final class CopyChoice {
     /** The copies with revisions that the kept one lacks. */
     private List<PeerCopy> ahead() {
         return peers.stream()
+                .filter(peer -> !isGivenUp(peer.head()))
                 .filter(peer -> !new Timeline(kept.state()).locate(peer.head()).isReachedOrReplaced())
                 .toList();
+    }
+
+    private boolean isGivenUp(Head other) {
+        return other.epoch().counter() > head().epoch().counter()
+                && other.epoch().counter() <= rival;
     }
 
     private Head head() {

@@ -151,6 +151,7 @@ public final class Recoverer {
         return new CopyChoice(
                 options,
                 own,
+                node.local().rivalEpoch().counter(),
                 peers,
                 follower -> connected.stream()
                         .filter(peer -> peer.node().equals(follower.node())

@@ -198,6 +198,7 @@ final class CopyChoiceTest {
         return new CopyChoice(
                 options,
                 copy(CLUSTER, OWN),
+                0,
                 new CopySurvey.Result(List.of(peers), List.of(PeerId.of("paused"))),
                 peer -> copy(CLUSTER, peer.head()));
     }

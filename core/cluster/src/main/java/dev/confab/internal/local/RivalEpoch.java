@@ -1,0 +1,128 @@
+package dev.confab.internal.local;
+
+import dev.confab.gossip.wire.Head;
+import dev.confab.internal.replica.DelayedExecutor;
+import dev.confab.internal.replica.DurableFile;
+import dev.confab.internal.replica.Replica;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.Timeline;
+import dev.confab.internal.text.Log;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a voter of a restored or recovered history from taking another that only has a higher counter, as a wrong clock gives it. The
+ * refusal is stored, since the right clock reaches that counter in time, and ends when this node gets a higher one. Thread-safe.
+ */
+public final class RivalEpoch {
+
+    private static final Log log = Log.of(RivalEpoch.class);
+    private static final String FILE = "rival";
+
+    /** How far the clock of a later restore may be ahead of the clock of a voter that missed it. */
+    private static final Duration CLOCK_LEAD_MAX = Duration.ofMinutes(1);
+
+    private final @Nullable DataDirectory directory;
+    private final Replica replica;
+    private final DelayedExecutor disk;
+    private volatile BooleanSupplier hasLeader = () -> false;
+    private volatile long refused;
+
+    /** Blocks on the disk. */
+    public RivalEpoch(@Nullable DataDirectory directory, Replica replica, DelayedExecutor disk) {
+        this.directory = directory;
+        this.replica = replica;
+        this.disk = disk;
+        this.refused = directory == null ? 0 : read(directory.path().resolve(FILE));
+    }
+
+    /** Sets who says whether this node's own ledger knows a leader. */
+    public void askForLeader(BooleanSupplier source) {
+        hasLeader = source;
+    }
+
+    /** The highest counter that this node has refused, while its own is lower; otherwise 0. */
+    public long counter() {
+        return refused > own() ? refused : 0;
+    }
+
+    /** Whether that head is known to be of the refused epoch. */
+    boolean has(Head head) {
+        return counter() > 0 && head.epoch().counter() == counter();
+    }
+
+    /** Why this node takes no writes, and the way out. */
+    public Optional<String> problem() {
+        return Optional.of(counter())
+                .filter(rival -> rival > 0)
+                .map(rival -> "this node is in the restored epoch " + own() + ", but others have epoch " + rival
+                        + ", which may lack its writes, so it keeps its values and takes no more writes. Check the clocks,"
+                        + " stop all voters, run confab recover on this node's data directory, and start it; to give up"
+                        + " its values instead, empty that directory");
+    }
+
+    /** Decides whether a peer's state must not replace the copy, and remembers it if so. On the node loop. */
+    boolean refuses(State offered, Instant now) {
+        long first = new Timeline(offered).firstEpoch().counter();
+        if (directory == null || first <= voted() || (first > counter() && mayFollow(offered, first, now))) {
+            return false;
+        }
+        refused = Math.max(refused, offered.head().epoch().counter());
+        problem().ifPresent(text -> log.error("[{}] {}", replica.node(), text));
+        disk.runUnlessShutDown(() -> write(directory.path().resolve(FILE)), Duration.ZERO);
+        return true;
+    }
+
+    /** A node follows unless it votes in a restored history, and the other is not seen to be later than its last commit. */
+    private boolean mayFollow(State offered, long first, Instant now) {
+        State own = replica.state();
+        long epoch = own.head().epoch().counter();
+        boolean isCopyMissing = epoch < PreparedEpoch.in(directory).counter(); // until its log is replayed
+        if (!isCopyMissing
+                && (epoch != voted() || new Timeline(own).firstEpoch().counter() <= 1)) {
+            return true;
+        }
+        long last = isCopyMissing ? voted() : EpochCounter.clockAt(own.time());
+        if (replica.appliedCommits() > 0
+                && hasLeader.getAsBoolean()) { // it was not away, and the other may be alive too
+            return first >= last && first <= EpochCounter.clockAt(now) + 1;
+        }
+        // A counter that was set above a wrong one says nothing of the time; the last commit does.
+        long latest = Math.max(last, EpochCounter.clockAt(now)) + CLOCK_LEAD_MAX.toSeconds();
+        long time = EpochCounter.clockAt(offered.time());
+        return !offered.time().isBefore(own.time()) && time >= last && time <= latest;
+    }
+
+    private long own() {
+        return Math.max(voted(), replica.state().head().epoch().counter());
+    }
+
+    private long voted() {
+        return directory == null ? 0 : directory.identity().epoch();
+    }
+
+    private long read(Path file) {
+        try {
+            return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
+        } catch (IOException | NumberFormatException e) {
+            throw new IllegalStateException(
+                    file + " must hold the counter of an epoch, but cannot be read; check the disk, and delete it", e);
+        }
+    }
+
+    private void write(Path file) {
+        try {
+            DurableFile.replace(file, ByteBuffer.wrap((refused + "\n").getBytes(StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            disk.runUnlessShutDown(() -> write(file), Duration.ofSeconds(1));
+        }
+    }
+}
