@@ -166,7 +166,22 @@ final class CopyChoiceTest {
                 .hasMessageContaining("acme-1 (certificate acme,");
     }
 
+    @Test
+    void shouldGiveUpTheBackupsAndCopiesOfARefusedEpochAndBeginAboveIt() throws IOException {
+        store(home, 1, copy(CLUSTER, head(7, 9)));
+        PeerCopy peer = new PeerCopy(PeerId.of("pod"), "config", true, head(6, 9), "");
+
+        ChosenCopy chosen = choice(8, home, peer).choose(UntrustedCopies.refuse());
+
+        assertThat(chosen.head()).isEqualTo(OWN);
+        assertThat(chosen.highestEpoch()).isEqualTo(8);
+    }
+
     private static CopyChoice choice(@Nullable Path backups, PeerCopy... peers) {
+        return choice(0, backups, peers);
+    }
+
+    private static CopyChoice choice(long rival, @Nullable Path backups, PeerCopy... peers) {
         Duration any = Duration.ofSeconds(1);
         NodeOptions options = new NodeOptions(
                 "shop",
@@ -198,7 +213,7 @@ final class CopyChoiceTest {
         return new CopyChoice(
                 options,
                 copy(CLUSTER, OWN),
-                0,
+                rival,
                 new CopySurvey.Result(List.of(peers), List.of(PeerId.of("paused"))),
                 peer -> copy(CLUSTER, peer.head()));
     }
