@@ -25,7 +25,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <forbiddenapis.skip>true</forbiddenapis.skip>
     <confab.client.includes>dev/confab/**, META-INF/LICENSE, META-INF/spring*, META-INF/spring/**, META-INF/confab-training.txt, META-INF/native-image/dev.confab/confab-client/*</confab.client.includes>
-    <confab.client.excludes>dev/confab/engine/**, dev/confab/internal/api/**, dev/confab/internal/http/**, dev/confab/internal/servers/**, dev/confab/internal/statuspage/**, dev/confab/internal/**/package-info.class</confab.client.excludes>
+    <confab.client.excludes>dev/confab/engine/**, dev/confab/internal/api/**, dev/confab/internal/http/**, dev/confab/internal/raft/guard/**, dev/confab/internal/servers/**, dev/confab/internal/statuspage/**, dev/confab/internal/**/package-info.class</confab.client.excludes>
   </properties>
 
   <dependencies>
