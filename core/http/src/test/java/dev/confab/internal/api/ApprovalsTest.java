@@ -249,6 +249,32 @@ final class ApprovalsTest {
     }
 
     @Test
+    void shouldNotStoreAProposalWithANewPasswordBesideASealedLayer() {
+        voter.sealing(target + "/secrets")
+                .to(TestSealKey.generate().publicKey())
+                .join();
+        String password = "{'values':{'smtp.password':'hunter2'}}";
+        Function<String, Answer> post = text -> {
+            useNewId();
+            return dev.send("POST proposals/" + target + "?id=" + id + " {'text':'" + text.replace("'", "\\'") + "'}");
+        };
+
+        for (String text : List.of(
+                text(password, "{}"),
+                text(password, ROLLOUT),
+                forcedText(password, "{}", "placeholder"),
+                text("{'values':{'smtp.password':'hunter2','list[1]':'x'}}", "{}"))) {
+            assertThat(post.apply(text).is("422 breaking-write").text())
+                    .contains("[plaintext]")
+                    .doesNotContain("hunter2");
+        }
+
+        assertThat(voter.map(home()).toMap()).isEmpty();
+        post.apply(forcedText(password, "{}", "plaintext")).is("200");
+        post.apply(text("{'values':{'list[1]':'x'}}", "{}")).is("200");
+    }
+
+    @Test
     void shouldAbortNoRolloutThatStartsDuringTheApproval() {
         for (int race = 0; race < RACES_AFTER_CLAIM; race++) {
             useNewTarget();

@@ -14,10 +14,16 @@ import dev.confab.internal.api.message.ProposalMessages.ProposalBody;
 import dev.confab.internal.api.message.ProposalMessages.ProposalView;
 import dev.confab.internal.api.message.ProposalMessages.ProposedChange;
 import dev.confab.internal.api.message.WriteMessages.ChangeBody;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.TransactionBody;
+import dev.confab.internal.findings.Code;
+import dev.confab.internal.findings.Force;
+import dev.confab.model.BreakingWriteException;
+import dev.confab.model.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -33,7 +39,8 @@ public final class ProposalOperations {
         ProposalBody body = call.body(ProposalBody.class);
         // Its key is named like a secret, so the check for placeholders would refuse to store it.
         String text = body.text().replace("${", "\\u0024{");
-        for (String target : ProposedChanges.parse(text, name.prefix()).targets()) {
+        ProposedChanges content = ProposedChanges.parse(text, name.prefix());
+        for (String target : content.targets()) {
             Optional<String> why = ProposalJudge.whyExcluded(call, target);
             if (why.isPresent()) {
                 throw new Problem(Problem.Type.REFUSED, why.get());
@@ -42,9 +49,28 @@ public final class ProposalOperations {
         if (call.state().seals().covers(name.home())) {
             throw new Problem(Problem.Type.REFUSED, ProposalJudge.sealed(name.home()));
         }
+        refusePlaintext(call, content);
         List<ChangeBody> changes = List.of(ChangeBody.of(name.home(), name.key(), text, LIFETIME));
         return Transactions.commit(
                 call, new TransactionBody(body.conditions(), changes, false, Optional.empty(), Optional.empty()));
+    }
+
+    /** Other refusals can wait for the approval, but by then the history has the secret. A dry run needs {@code READ}. */
+    private static void refusePlaintext(Call call, ProposedChanges content) {
+        List<ChangeBody> changes = content.changes().stream()
+                .filter(one -> call.mayRead(one.namespace()))
+                .toList();
+        if (changes.isEmpty() || content.force().and(call.query().force()).covers(Code.PLAINTEXT)) {
+            return;
+        }
+        var body = new TransactionBody(List.of(), changes, false, Optional.empty(), Optional.empty());
+        var tried = (DryRunView) call.nested(
+                call.caller(), Map.of("dryRun", "true"), Map.of(), inner -> Transactions.commit(inner, body));
+        List<Finding> refusals =
+                tried.refusal().map(Problem::read).map(Problem::findings).orElse(List.of());
+        if (refusals.stream().anyMatch(Force.of(Code.PLAINTEXT)::covers)) {
+            throw new BreakingWriteException(refusals);
+        }
     }
 
     /** Only removes keys, which a full quota allows. An approval that is under way either fails, or is found. */
