@@ -226,6 +226,26 @@ final class OffboardingTest {
     }
 
     @Test
+    void shouldLetAnExpiredTokenMakeRoomAmongTheNamespacesOfAQuota() {
+        done(root, "tenant add brief/one --yes --admin user:vic");
+        done(root, "client add brief/one/web");
+        String expired = ClientTokens.token(
+                "brief/one/pr1", new byte[ClientTokens.SECRET_BYTES], Instant.ofEpochSecond(1_000_000_000));
+        voter.access()
+                .grantExactRead(ClientTokens.exactReadOf(expired).orElseThrow().principal(), "brief/one/pr1")
+                .join();
+        long used = voter.access().quotas().stream()
+                .filter(quota -> quota.prefix().equals("brief/one"))
+                .mapToLong(quota -> quota.used(Quota.Resource.NAMESPACES))
+                .sum();
+        done(root, "quota set brief/one namespaces=" + used);
+
+        done(issuer.token("vic"), "client add brief/one/pr2");
+
+        assertThat(run(issuer.token("vic"), "client add brief/one/pr3").err()).contains("the quota of brief/one");
+    }
+
+    @Test
     void shouldLetExpiredTokensMakeRoomInAFullQuota() {
         done(root, "tenant add aged/one --yes --admin user:rex");
         done(root, "access grant user:sam aged/one/web ADMIN");

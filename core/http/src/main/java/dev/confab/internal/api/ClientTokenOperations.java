@@ -175,7 +175,9 @@ final class ClientTokenOperations {
         Instant now = call.node().permissions().now();
         List<String> full = call.confab().access().quotas().stream()
                 .filter(use -> Grants.covers(use.prefix(), namespace)
-                        && use.used(Resource.GRANTS) >= use.quota().max(Resource.GRANTS))
+                        && Stream.of(Resource.GRANTS, Resource.NAMESPACES)
+                                .anyMatch(
+                                        bound -> use.used(bound) >= use.quota().max(bound)))
                 .map(QuotaUse::prefix)
                 .toList();
         return ClientTokens.all(Grants.of(call.node().replica().state())).stream()
