@@ -108,7 +108,7 @@ final class BodySize implements JsonText.Listener {
         if (member.equals("items") || member.equals("records") || (isRollout && member.equals("namespaces"))) {
             note(Limit.TRANSACTION_CHANGES, ++operations);
         } else {
-            note(Limit.NAMESPACE_KEYS, ++widths[depth]);
+            note(depth == 2 && member.equals("namespaces") ? Limit.NAMESPACES : Limit.NAMESPACE_KEYS, ++widths[depth]);
         }
     }
 

@@ -2,11 +2,14 @@ package dev.confab.internal.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.confab.model.Limit;
 import dev.confab.model.Pending;
 import dev.confab.testing.TestSealKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +101,18 @@ final class OverrideRoutesTest extends SharedCluster {
 
     private static String withQuery(String request, String parameter) {
         return request.replace("?", "?" + parameter + "&").replaceFirst("& ", " ");
+    }
+
+    @Test
+    void shouldNotCountTheNamespacesOfAQuestionAsKeys() {
+        String names =
+                IntStream.range(0, 5_000).mapToObj(i -> "'prod/n" + i + "'").collect(Collectors.joining(","));
+        applied(served.voter.changeLimit(Limit.NAMESPACE_KEYS, 1_000));
+        try {
+            admin.send("POST emergency-steps {'namespaces':[" + names + "]}").is("200");
+        } finally {
+            applied(served.voter.changeLimit(Limit.NAMESPACE_KEYS, Limit.NAMESPACE_KEYS.byDefault()));
+        }
     }
 
     @Test
