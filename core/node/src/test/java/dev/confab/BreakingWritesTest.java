@@ -247,6 +247,23 @@ final class BreakingWritesTest {
     }
 
     @Test
+    void shouldAdviseTheSealedLayerOfANewApplicationAndTheWholeList() {
+        sealPassword();
+        confab.sealing("prod/pay/secrets")
+                .to(TestSealKey.generate().publicKey())
+                .join();
+
+        assertThat(refusals("plaintext", put("prod/pay", "db.password", "hunter2")))
+                .singleElement()
+                .asString()
+                .contains("write it into prod/pay/secrets");
+        assertThat(refusals("plaintext", put(APP, "users[0].name", "ann").put(APP, "users[0].password", "hunter2")))
+                .singleElement()
+                .asString()
+                .contains("with its whole list");
+    }
+
+    @Test
     void shouldRefuseANewPasswordByEveryWayButARollback() {
         long before = app.put("smtp.password", "hunter2").join().revision();
         app.remove("smtp.password").join();

@@ -94,12 +94,8 @@ final class TenantRemoveCommand extends PermissionCommand {
                                 "kept: the quota of " + quota.prefix()
                                         + ", for its pending changes or rollouts; end them (see confab pending and confab rollout), and run this command again"));
         granted.forEach(step -> notes.add("remains: " + step + GrantTexts.GRANTED_MEANWHILE));
-        files.forEach(file -> notes.add("remains: " + file));
-        if (!files.isEmpty()) {
-            notes.add(
-                    "any quota stays until those are gone; take the tenant out of confab.http-api.tokens and the clients file on"
-                            + " those nodes, and run this command again");
-        }
+        files.forEach(file -> notes.add("remains: " + file + "; the quota stays until you remove it from"
+                + " confab.http-api.tokens or the clients file, and run this command again"));
         String done = steps.isEmpty() ? "nothing to remove\n" : Escapes.line(prefix) + " is removed\n";
         Report report = new Report(
                         left.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED,
@@ -134,8 +130,8 @@ final class TenantRemoveCommand extends PermissionCommand {
                 program().warn("no answer about token files from " + NameList.of(list.silent()) + advice + " there");
             }
             return list.files();
-        } catch (RefusedException e) { // the node lacks the route
-            program().warn("the node at the URL is too old to ask for token files" + advice);
+        } catch (RefusedException e) { // the node may lack the route
+            program().warn("cannot ask for token files: " + e.getMessage() + advice);
             return List.of();
         }
     }

@@ -9,7 +9,7 @@ enum Finding {
     UNPROTECTED(
             "These are secrets or look like it, and the directory is meant for Git. Seal them with --public-key, or give --plain-secrets. Add others with --secret. If one is not a secret, name it with --not-secret"),
     UNKNOWN_ORIGIN(
-            "These may have been encrypted on the old server: only its files show that, and none that could be read has them. Give the server's address, not a saved answer, and for files in subdirectories also --label. Or name each key with --secret or --not-secret. Or name the secrets with --secret, and give --force=plaintext to write the rest in the clear"),
+            "These may have been encrypted on the old server, but no file that it gave has them. Give the server's address instead of a saved answer, with --label if its files are in subdirectories. Otherwise name the secrets with --secret, and the rest with --force=plaintext, or one by one with --not-secret"),
     CHANGED_PASSWORD(
             "These passwords have a ${ beside other text, which applications take for a placeholder. If it is text, write $${ on the old server. If it is a placeholder, give --force=placeholder here, and to confab plan and confab apply"),
     OTHER_VALUE("These have another value in Confab"),
@@ -36,7 +36,8 @@ enum Finding {
     PLAIN("These look like secrets, and are in the files in the clear"),
     READABLE_HOST(
             "A secret refers to these, but they are only the scheme or host of a URL, so they stay readable. If one is a secret, move again with --secret KEY"),
-    NOT_SECRET("These look like secrets, and stay readable because of --not-secret"),
+    NOT_SECRET(
+            "These look like secrets, so plan and apply may need --force=plaintext. They stay readable because of --not-secret"),
     OLD_CLIENT_OPTION(
             "These are options of the old client, which Confab ignores. With allow-override, override-none or override-system-properties, an application's own files or variables may have won over the old server; Confab always beats files and loses to variables"),
     OLD_CLIENT_REFERENCE(

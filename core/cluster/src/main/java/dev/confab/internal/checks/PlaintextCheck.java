@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlaintextCheck implements Check {
 
-    private static final String SHARED = "/shared/secrets";
+    private static final String SHARED_SECRETS = "/shared/secrets";
 
     /** A switch, or a small or round number, as under {@code show-password} or {@code token-expiry}. */
     private static final Pattern SETTING = Pattern.compile("(?i)true|false|-?\\d{1,5}(?:0{2,6})?(?:ms|[smhd])?");
@@ -100,7 +100,8 @@ final class PlaintextCheck implements Check {
         String own = namespace + "/secrets";
         List<String> shared =
                 sharedSecrets(seals, namespace).stream().filter(trial.mayRead()).toList();
-        String layer = shared.contains(namespace + SHARED) && !seals.covers(own) ? namespace + SHARED : own;
+        String layer =
+                shared.contains(namespace + SHARED_SECRETS) && !seals.covers(own) ? namespace + SHARED_SECRETS : own;
         if (seals.covers(namespace) || (!seals.covers(layer) && shared.isEmpty())) {
             return Optional.empty();
         }
@@ -108,23 +109,25 @@ final class PlaintextCheck implements Check {
         keys.removeIf(key -> !mayBePassword(key, values.get(key)) || has(trial.before(), namespace, key));
         keys.removeIf(key -> !(seals.covers(layer) && ValueSyntax.isPasswordKey(key))
                 && shared.stream().noneMatch(other -> has(trial.after(), other, key)));
+        if (keys.isEmpty()) {
+            return Optional.empty();
+        }
         String advice = seals.covers(layer)
                 ? "write it into " + layer
                 : "change it for all in " + NameList.of(shared) + ", or seal " + layer
                         + " with confab sealing set and write it there";
-        return keys.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Found.refused(
-                        Code.PLAINTEXT,
-                        names(namespace, keys) + " looks like a new secret beside a sealed layer; " + advice
-                                + ", since the history keeps plaintext for every node to read"));
+        return Optional.of(Found.refused(
+                Code.PLAINTEXT,
+                names(namespace, keys) + " looks like a new secret beside a sealed layer; " + advice
+                        + (keys.stream().anyMatch(key -> key.matches(".*\\[\\d+].*")) ? " with its whole list" : "")
+                        + ", since the history keeps plaintext for every node to read"));
     }
 
     /** The sealed {@code shared/secrets} of the namespace and of its parents: an environment may have several segments. */
     private static List<String> sharedSecrets(Seals seals, String namespace) {
         List<String> layers = new ArrayList<>();
         for (int end = namespace.length(); end > 0; end = namespace.lastIndexOf('/', end - 1)) {
-            layers.add(namespace.substring(0, end) + SHARED);
+            layers.add(namespace.substring(0, end) + SHARED_SECRETS);
         }
         layers.removeIf(layer -> !seals.covers(layer) || seals.covers(namespace));
         return layers;
@@ -223,9 +226,10 @@ final class PlaintextCheck implements Check {
                 String fact =
                         names(namespace, Set.copyOf(same)) + " is plaintext in a new namespace, but sealed in " + other;
                 if (sharesEnvironment(namespace, other) || (!isKnownEnvironment && mayBeMistyped(namespace, other))) {
-                    return Optional.of(Found.refused(
-                            Code.PLAINTEXT,
-                            fact + "; correct the namespace, or seal it first with confab sealing set"));
+                    String advice = state.seals().covers(namespace + "/secrets")
+                            ? "write it into " + namespace + "/secrets"
+                            : "correct the namespace, or seal it first with confab sealing set";
+                    return Optional.of(Found.refused(Code.PLAINTEXT, fact + "; " + advice));
                 } else if (warning.isEmpty()) {
                     warning = Optional.of(Found.of(
                             Code.PLAINTEXT, fact + "; if it is a secret here too, seal it and change it", false));

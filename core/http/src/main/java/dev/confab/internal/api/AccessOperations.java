@@ -111,7 +111,7 @@ final class AccessOperations {
         }
         Write write = Write.byAdministrator(call, namespace);
         Access access = call.author().access();
-        WriteView answer = write.answer(ClientTokenOperations.makingRoom(
+        WriteView answer = write.answer(ClientTokenOperations.grantEvictingExpired(
                 call,
                 namespace,
                 () -> isExact

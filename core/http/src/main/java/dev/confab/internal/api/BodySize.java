@@ -15,13 +15,13 @@ import java.util.Optional;
 /** Counts what a JSON body holds before any of it is built, since a value takes far more heap than text. One thread at a time. */
 final class BodySize implements JsonText.Listener {
     /** So many values cost little, and are left to the voters, whose refusal says more and is part of a dry run's answer. */
-    private static final int FEW = 4_096;
+    private static final int UNCHECKED_VALUES_MAX = 4_096;
 
-    /** What a value counts in {@link #ROOM}; an object or array counts twice. Its copies on the way to the voters take four times that. */
+    /** What a value counts in {@link #BUDGET}; an object or array counts twice. Its copies on the way to the voters take four times that. */
     private static final int VALUE_BYTES = 80;
 
-    /** For the bodies of all nodes in this process. Apart from that for answers, so that readers do not keep writers out. */
-    private static final AnswerBudget ROOM = AnswerBudget.ofHeap();
+    /** Shared by all nodes in this process. Separate from the budget for answers, so that readers cannot block writers. */
+    private static final AnswerBudget BUDGET = AnswerBudget.ofHeap();
 
     private final String text;
     private final boolean isRollout;
@@ -43,7 +43,7 @@ final class BodySize implements JsonText.Listener {
         JsonText.read(this.text, this);
     }
 
-    /** Allows for what is stored besides the limit, since a body may name that to keep or remove it. */
+    /** The limit that the body exceeds, if any. A body may also name what is stored, so the current use is added to each limit. */
     Optional<LimitExceededException> excess(State state) {
         for (Limit limit : counts.keySet()) {
             long max = state.settings().limits().max(limit);
@@ -56,23 +56,23 @@ final class BodySize implements JsonText.Listener {
     }
 
     /** Takes room for the values or throws the refusal, and returns what gives the room back. */
-    Runnable takeRoom(String tenant) {
+    Runnable reserve(String tenant) {
         long bytes = (long) VALUE_BYTES * (values + containers);
-        if (values <= FEW) {
+        if (values <= UNCHECKED_VALUES_MAX) {
             return () -> {};
         } else if (values > ApiLimits.BODY_VALUES_MAX) {
             throw Problem.ofServer(
                     413, "a body may have " + ApiLimits.BODY_VALUES_MAX + " JSON values, has " + values + "; split it");
         }
         try {
-            ROOM.take(tenant, bytes, 0);
+            BUDGET.take(tenant, bytes, 0);
         } catch (Problem e) {
             String lack = "this node's heap has no room for a body of " + values + " JSON values";
             throw e.type() == Problem.Type.UNAVAILABLE
                     ? new Problem(e.type(), lack + " beside other requests; nothing was done, try again in a moment")
                     : Problem.ofServer(413, lack + "; split it, or ask a node with a larger heap");
         }
-        return () -> ROOM.release(tenant, bytes);
+        return () -> BUDGET.release(tenant, bytes);
     }
 
     @Override
@@ -123,7 +123,7 @@ final class BodySize implements JsonText.Listener {
     }
 
     private void note(Limit limit, int count) {
-        if (count > FEW) {
+        if (count > UNCHECKED_VALUES_MAX) {
             counts.merge(limit, count, Math::max);
         }
     }

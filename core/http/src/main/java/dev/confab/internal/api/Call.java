@@ -503,7 +503,7 @@ public final class Call {
                     throw refusal;
                 });
             }
-            releaseBody = size.takeRoom(lane.tenant());
+            releaseBody = size.reserve(lane.tenant());
         }
         return JsonObject.parse(text).asExactly(type);
     }

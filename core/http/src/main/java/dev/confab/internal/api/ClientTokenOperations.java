@@ -150,14 +150,14 @@ final class ClientTokenOperations {
     }
 
     private static Outcome grant(Call call, ExactRead read) {
-        return makingRoom(
+        return grantEvictingExpired(
                 call,
                 read.namespace(),
                 () -> call.author().access().grantExactRead(read.principal(), read.namespace()));
     }
 
     /** The voters count expired tokens too. So while a quota refuses the grant, this removes one of those and tries again. */
-    static Outcome makingRoom(Call call, String namespace, Supplier<CompletableFuture<Outcome>> grant) {
+    static Outcome grantEvictingExpired(Call call, String namespace, Supplier<CompletableFuture<Outcome>> grant) {
         while (true) {
             try {
                 return grant.get().join();
