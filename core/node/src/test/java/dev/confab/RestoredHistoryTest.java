@@ -165,6 +165,25 @@ final class RestoredHistoryTest {
     }
 
     @Test
+    void shouldFollowAMissedRestoreAlthoughAScheduleHasComeDueMeanwhile() {
+        restore("away", 0);
+        Instant soon = Instant.now().plusSeconds(2);
+        voter.transaction().put("app", "soon", "due").effectiveAt(soon).commit().join();
+        restore("later", 0);
+        follower.close();
+        follower = start(peer("follower").listen(followerAddress).seeds(seed));
+        put("later");
+        follower.close();
+        voter.close();
+        Confab returned = start(voter("away"));
+        await().until(() -> returned.map("app").get("soon").isPresent());
+
+        start(peer("follower").listen(followerAddress).seeds(seed));
+
+        await().until(() -> returned.map("app").get("a", "").equals("later"));
+    }
+
+    @Test
     void shouldRefuseToBeginWithAnotherCopyIfItsOwnIsLost() throws IOException {
         voter.close();
         Confab.restore(voter("second").build(), backup);

@@ -106,6 +106,7 @@ public final class LocalState {
             replica.observe(diskCopy);
         }
         replica.observe(clusterBinding);
+        replica.observe(rivalEpoch);
         this.view = new StableView(options, replica, threads);
         replica.superviseBy(threads.supervisor());
         if (directory != null) {

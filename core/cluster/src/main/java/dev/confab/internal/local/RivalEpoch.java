@@ -4,7 +4,11 @@ import dev.confab.gossip.wire.Head;
 import dev.confab.internal.replica.DelayedExecutor;
 import dev.confab.internal.replica.DurableFile;
 import dev.confab.internal.replica.Replica;
+import dev.confab.internal.replica.ReplicaObserver;
+import dev.confab.internal.state.Commit;
+import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Timeline;
 import dev.confab.internal.text.Log;
 import java.io.IOException;
@@ -22,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a voter of a restored or recovered history from taking another that only has a higher counter, as a wrong clock gives it. The
  * refusal is stored, since the right clock reaches that counter in time, and ends when this node gets a higher one. Thread-safe.
  */
-public final class RivalEpoch {
+public final class RivalEpoch implements ReplicaObserver {
 
     private static final Log log = Log.of(RivalEpoch.class);
     private static final String FILE = "rival";
@@ -35,18 +39,33 @@ public final class RivalEpoch {
     private final DelayedExecutor disk;
     private volatile BooleanSupplier hasLeader = () -> false;
     private volatile long refused;
+    private volatile Instant lastWrite;
 
     /** Blocks on the disk. */
     public RivalEpoch(@Nullable DataDirectory directory, Replica replica, DelayedExecutor disk) {
         this.directory = directory;
         this.replica = replica;
         this.disk = disk;
+        this.lastWrite = replica.state().time();
         this.refused = directory == null ? 0 : read(directory.path().resolve(FILE));
     }
 
     /** Sets who says whether this node's own ledger knows a leader. */
     public void askForLeader(BooleanSupplier source) {
         hasLeader = source;
+    }
+
+    /** A leader that returns compacts and ends what is overdue by itself. Nobody was told that those commits are safe. */
+    @Override
+    public void onApplied(State before, Commit commit, State after) {
+        boolean mayBeTick = voted() > 1 && commit.touches(SystemNamespaces::isPending);
+        boolean isTick = mayBeTick && ScheduleIndex.of(before).dueBy(commit.time()) > 0;
+        lastWrite = isTick || commit.touches(SystemNamespaces.COMPACTIONS::equals) ? lastWrite : commit.time();
+    }
+
+    @Override
+    public void onJumped(State before, State after) {
+        lastWrite = after.time();
     }
 
     /** The highest counter that this node has refused, while its own is lower; otherwise 0. */
@@ -81,24 +100,24 @@ public final class RivalEpoch {
         return true;
     }
 
-    /** A node follows unless it votes in a restored history, and the other is not seen to be later than its last commit. */
+    /** A voter of a restored history follows only what is later than its last write, or was numbered above its own wrong clock. */
     private boolean mayFollow(State offered, long first, Instant now) {
-        State own = replica.state();
-        long epoch = own.head().epoch().counter();
+        long epoch = replica.state().head().epoch().counter();
         boolean isCopyMissing = epoch < PreparedEpoch.in(directory).counter(); // until its log is replayed
-        if (!isCopyMissing
-                && (epoch != voted() || new Timeline(own).firstEpoch().counter() <= 1)) {
+        boolean isRestored = new Timeline(replica.state()).firstEpoch().counter() > 1;
+        if (!isCopyMissing && (epoch != voted() || !isRestored)) {
             return true;
         }
-        long last = isCopyMissing ? voted() : EpochCounter.clockAt(own.time());
-        if (replica.appliedCommits() > 0
-                && hasLeader.getAsBoolean()) { // it was not away, and the other may be alive too
-            return first >= last && first <= EpochCounter.clockAt(now) + 1;
+        long last = isCopyMissing ? voted() : EpochCounter.clockAt(lastWrite);
+        long time = EpochCounter.clockAt(offered.time());
+        long present = EpochCounter.clockAt(now) + 1;
+        boolean isCorrection = first == voted() + 1 && time < voted() && (last >= voted() || last > present);
+        if (replica.appliedCommits() > 0 && hasLeader.getAsBoolean()) { // not away, and the other may be alive too
+            return isCorrection || (first >= last && first <= present);
         }
         // A counter that was set above a wrong one says nothing of the time; the last commit does.
-        long latest = Math.max(last, EpochCounter.clockAt(now)) + CLOCK_LEAD_MAX.toSeconds();
-        long time = EpochCounter.clockAt(offered.time());
-        return !offered.time().isBefore(own.time()) && time >= last && time <= latest;
+        long latest = Math.max(last, present) + CLOCK_LEAD_MAX.toSeconds();
+        return isCorrection || (!offered.time().isBefore(lastWrite) && time >= last && time <= latest);
     }
 
     private long own() {

@@ -67,6 +67,13 @@ final class RivalEpochTest {
         assertThat(restarted.problem()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"3", "13"})
+    void shouldFollowARestoreThatWasNumberedAboveTheCounterOfItsOwnWrongClock(int hourNow) {
+        assertThat(start(replica).refuses(state(counterAt(10) + 1, 2), hour(hourNow)))
+                .isFalse();
+    }
+
     @Test
     void shouldFollowAnyRestoreIfItsClusterWasNeverRestored() {
         directory.become(directory.identity().withEpoch(1));
