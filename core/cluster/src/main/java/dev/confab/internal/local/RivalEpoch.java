@@ -82,10 +82,10 @@ public final class RivalEpoch implements ReplicaObserver {
     public Optional<String> problem() {
         return Optional.of(counter())
                 .filter(rival -> rival > 0)
-                .map(rival -> "this node is in the restored epoch " + own() + ", but others have epoch " + rival
-                        + ", which may lack its writes, so it keeps its values and takes no more writes. Check the clocks,"
-                        + " stop all voters, run confab recover on this node's data directory, and start it; to give up"
-                        + " its values instead, empty that directory");
+                .map(rival -> "this node is in the restored epoch " + own() + ", but other nodes have epoch " + rival
+                        + ", which may lack this node's writes. It keeps its values and takes no more writes. Correct the clocks,"
+                        + " stop all voters, and run confab recover on the voter with this message and the highest revision."
+                        + " To keep the other epoch instead, start those voters with empty data directories");
     }
 
     /** Decides whether a peer's state must not replace the copy, and remembers it if so. On the node loop. */
@@ -133,7 +133,9 @@ public final class RivalEpoch implements ReplicaObserver {
             return Files.exists(file) ? Long.parseLong(Files.readString(file).strip()) : 0;
         } catch (IOException | NumberFormatException e) {
             throw new IllegalStateException(
-                    file + " must hold the counter of an epoch, but cannot be read; check the disk, and delete it", e);
+                    file
+                            + " must hold the counter of an epoch, but cannot be read; check the disk. If you delete the file, this node may follow the other epoch",
+                    e);
         }
     }
 
