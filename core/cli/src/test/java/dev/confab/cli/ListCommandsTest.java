@@ -62,6 +62,14 @@ final class ListCommandsTest {
     }
 
     @Test
+    void shouldNotTakeAnItemInAnotherSpellingForAText() {
+        done("list put spelt my-hosts a b");
+
+        assertThat(done("list put spelt myHosts c").err()).doesNotContain("turns the text");
+        assertThat(node.map("spelt").toMap()).containsOnlyKeys("myHosts[0]");
+    }
+
+    @Test
     void shouldTakeRecordsFromAFileForATimeLaterAndAsARollout() {
         git.write("gateway.yml", "{other: 1, routes: [{port: 80}, {port: 81}]}");
         done("list put records routes --file ~/config/gateway.yml");

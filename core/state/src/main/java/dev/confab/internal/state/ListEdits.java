@@ -43,9 +43,9 @@ public record ListEdits(State before, State after, long revision, String namespa
                 .toList();
         Map<String, List<String>> itemsByList = new HashMap<>();
         for (String item : items) {
-            ListKeys.listsOf(item)
-                    .forEach(list -> itemsByList
-                            .computeIfAbsent(list, any -> new ArrayList<>())
+            ListKeys.indexes(item)
+                    .forEach(index -> itemsByList
+                            .computeIfAbsent(KeyGroups.uniform(index.list()), any -> new ArrayList<>())
                             .add(item));
         }
         return roots(items)
