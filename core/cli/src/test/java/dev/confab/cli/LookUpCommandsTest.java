@@ -52,6 +52,18 @@ final class LookUpCommandsTest {
     }
 
     @Test
+    void shouldExplainAKeyInAnySpelling() {
+        shop.map("spelt").put("pool.max-size", "5").join();
+        shop.map("spelt/app").put("pool.maxSize", "50").join();
+
+        for (String key : new String[] {"pool.max-size", "pool.maxSize", "pool.max_size"}) {
+            assertThat(shop.run("explain", "spelt/app", key).out())
+                    .containsPattern("spelt/app +50 +yes +\\d+ +\\S+Z .*\nspelt +5 +no +\\d+ +\\S+Z ");
+        }
+        assertThat(shop.run("explain", "spelt/app").out()).containsPattern("pool.maxSize +50 +spelt/app +spelt\n");
+    }
+
+    @Test
     void shouldExplainAllValuesWithoutSecrets() {
         assertThat(shop.run("explain", "look/up").out())
                 .containsPattern("pool.max-size +20 +look/up +look\n")

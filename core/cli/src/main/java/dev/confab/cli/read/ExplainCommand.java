@@ -22,11 +22,11 @@ import dev.confab.internal.json.Json;
 import dev.confab.internal.layers.LayerList;
 import dev.confab.internal.text.Escapes;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -104,13 +104,14 @@ public final class ExplainCommand extends ClusterCommand {
         List<Map<String, Object>> values = new ArrayList<>();
         Map<String, KeyOrigin> keys =
                 program().isTextOnTerminal() ? inApplicationOrder(cluster, choice, origins.keys()) : origins.keys();
+        Map<String, List<Held>> byKey = byUsedSpelling(origins);
         keys.forEach((name, origin) -> {
             if (origin.from().isPresent() && origin.usedSpelling().isEmpty()) {
-                Map<Boolean, List<LayerValue>> byUse =
-                        origin.layers().stream().collect(Collectors.partitioningBy(held -> origin.uses(held)));
-                LayerValue used = byUse.getOrDefault(true, List.of()).get(0);
-                List<String> overridden = byUse.getOrDefault(false, List.of()).stream()
-                        .map(held -> held.layer())
+                LayerValue used = origin.layers().get(0);
+                List<String> overridden = byKey.getOrDefault(name, List.of()).stream()
+                        .map(held -> held.value().layer())
+                        .distinct()
+                        .skip(1)
                         .toList();
                 table.row(
                         name,
@@ -145,7 +146,8 @@ public final class ExplainCommand extends ClusterCommand {
         if (!spellings.isEmpty()) {
             program().warn("settings and Spring also read " + String.join(", ", spellings) + " as " + name);
         }
-        KeyOrigin origin = keys.get(name);
+        String stored = keys.containsKey(name) || spellings.isEmpty() ? name : spellings.get(0);
+        KeyOrigin origin = keys.get(stored);
         if (origin == null) {
             choice.warnings().forEach(program()::warn);
             throw new RefusedException(Escapes.line("none of " + String.join(", ", origins.layers()) + " has the key "
@@ -154,17 +156,19 @@ public final class ExplainCommand extends ClusterCommand {
         cluster.awaitHistory();
         Table table = new Table("LAYER", "VALUE", "USED", "REVISION", "TIME", "AUTHOR", "REASON");
         List<Map<String, Object>> values = new ArrayList<>();
-        for (LayerValue held : origin.layers()) {
-            Optional<CommitView> commit = commit(cluster, name, held);
+        for (Held each :
+                byUsedSpelling(origins).getOrDefault(origin.usedSpelling().orElse(stored), List.of())) {
+            LayerValue held = each.value();
+            Optional<CommitView> commit = commit(cluster, each.key(), held);
             table.row(
                     held.layer(),
-                    secrets(origins, held).shown(name, value(name, held)),
+                    secrets(origins, held).shown(each.key(), value(each.key(), held)),
                     origin.uses(held) ? "yes" : "no",
                     held.revision(),
                     commit.map(past -> HistoryCommand.inSeconds(past.time())).orElse("?"),
                     commit.map(past -> past.author()).orElse("?"),
                     commit.map(past -> past.reason()).orElse(""));
-            Map<String, Object> json = json(origins, name, held);
+            Map<String, Object> json = json(origins, each.key(), held);
             json.put("used", origin.uses(held));
             commit.ifPresent(past ->
                     json.putAll(Json.object("time", past.time(), "author", past.author(), "reason", past.reason())));
@@ -179,6 +183,20 @@ public final class ExplainCommand extends ClusterCommand {
                 .of(name)
                 .map(description -> report.with(lines(description), json(description)))
                 .orElse(report);
+    }
+
+    private record Held(String key, LayerValue value) {}
+
+    /** Groups the values of all spellings under the one that counts, the highest layer first. */
+    private static Map<String, List<Held>> byUsedSpelling(OriginsView origins) {
+        Map<String, List<Held>> byKey = new LinkedHashMap<>();
+        origins.keys().forEach((name, origin) -> {
+            List<Held> all = byKey.computeIfAbsent(origin.usedSpelling().orElse(name), any -> new ArrayList<>());
+            origin.layers().forEach(value -> all.add(new Held(name, value)));
+            all.sort(Comparator.comparingInt(
+                    held -> origins.layers().indexOf(held.value().layer())));
+        });
+        return byKey;
     }
 
     /** A parent without keys may be one that the user may not read. */
