@@ -12,15 +12,21 @@ const onLocalClock = (date) => new Date(date.getTime() - date.getTimezoneOffset(
 /** @param {string} moment */
 const isTime = (moment) => ZONED.test(moment) && !isNaN(Date.parse(moment));
 
-/** Returns a local date or time in UTC, and anything else as it is. A date stands for the start of that day. @param {string} typed */
-export function toMoment(typed) {
+const FORMATS = 'as 2027-01-31 or 2027-01-31 18:00';
+
+/** Returns a local time in UTC, and a date as the start of that day. @param {string} typed @param {string[]} labels may look like dates */
+export function toMoment(typed, labels = []) {
     const [, day, hour = '0', minute = '00', second = ':00'] = LOCAL.exec(typed) ?? [];
-    if (!day) {
-        return asShown(typed) ?? typed;
+    const moment = asShown(typed) ?? ((labels.includes(typed) || /^\d{1,18}$/.test(typed) || isTime(typed)) && typed);
+    if (moment) {
+        return moment;
+    } else if (!day) {
+        const known = labels.length > 0 ? ` The labels are: ${labels.join(', ')}.` : '';
+        throw new Error(`“${typed}” is no revision, label or time. Write a date ${FORMATS}.${known}`);
     }
     const date = new Date(`${day}T${hour.padStart(2, '0')}:${minute}${second}`);
     if (isNaN(date.getTime()) || !onLocalClock(date).startsWith(day)) {
-        throw new Error(`There is no such date or time: ${typed}. Write it as 2027-01-31 or 2027-01-31 18:00.`);
+        throw new Error(`There is no such date or time: ${typed}. Write it ${FORMATS}.`);
     }
     return date.toISOString();
 }

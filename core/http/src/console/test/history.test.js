@@ -25,6 +25,18 @@ test('says where a history begins, and that it leaves out the namespaces below',
     }
 
     await root.open('history?ns=prod/orders');
+    await root.fill('From', 'yesterday');
+    await root.click('Show the difference');
+    await root.sees('“yesterday” is no revision, label or time. Write a date as');
+    await root.inspect('history-yesterday');
+    await root.fill('From', String((await cluster.api('GET head')).revision));
+    await root.fill('To', 'now');
+    await root.click('Show the difference');
+    await root.page.waitForURL(/difference\?ns=[^&]+&from=\d+$/);
+    await root.open('difference?ns=prod/orders&from=yesterday');
+    await root.sees('prod/orders has no label "yesterday"');
+
+    await root.open('history?ns=prod/orders');
     await root.page
         .getByText(/history begins|left out/)
         .first()

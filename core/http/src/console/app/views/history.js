@@ -160,14 +160,13 @@ function TooEarly({ at: { ns, to } }) {
 
 /** @param {Record<string, string>} at */
 function moments({ ns, from, to }) {
-    /** A label may look like a date. @param {string} typed */
-    async function moment(typed) {
-        const labels = /^\d{4}-/.test(typed) ? (await send('Labels', 'labels/-', { query: { namespaceName: ns } })).labels : {};
-        return Object.hasOwn(labels, typed) ? typed : toMoment(typed);
-    }
     /** @param {Record<string, string>} given */
-    const onSubmit = async (given) =>
-        go('difference', { ns, from: await moment(given.from.trim()), to: (await moment(given.to.trim())) || null });
+    async function onSubmit(given) {
+        const labels = Object.keys((await send('Labels', 'labels/-', { query: { namespaceName: ns } })).labels);
+        const end = given.to.trim();
+        const isNow = end === '' || (end === 'now' && !labels.includes(end));
+        go('difference', { ns, from: toMoment(given.from.trim(), labels), to: isNow ? null : toMoment(end, labels) });
+    }
     return h(
         Form,
         { onSubmit },

@@ -254,7 +254,7 @@ final class HistoryOperations {
         }
         Map<String, Long> labels = call.confab().map(namespace).labels();
         return Optional.ofNullable(labels.get(moment))
-                .orElseThrow(() -> new IllegalArgumentException("a moment must be a revision, a time or a label of "
-                        + namespace + ", one of " + labels.keySet() + ", was " + JsonObject.quoted(moment)));
+                .orElseThrow(() -> new IllegalArgumentException(namespace + " has no label " + JsonObject.quoted(moment)
+                        + "; write a revision or a time" + (labels.isEmpty() ? "" : ", or one of " + labels.keySet())));
     }
 }
