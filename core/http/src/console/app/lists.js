@@ -19,10 +19,14 @@ export const replacedList = ({ key, value }) => (value === null && key.endsWith(
 /** Returns the changes that give a list exactly those values. @param {string} list @param {Value[]} values */
 export const wholeList = (list, values) => [{ key: `${list}[..]`, value: null }, ...values];
 
+/** @param {string} text */
+const numbers = (text) => [...text.matchAll(/\[(\d+)]|\.(\d+)(?=$|[.[])/g)];
+
+/** Returns `[1].port` of `routes[1].port`, however the key spells the list's name. @param {string} list @param {string} key */
+export const afterName = (list, key) => key.slice(numbers(key)[numbers(list).length]?.index ?? key.length);
+
 /** Splits `routes[1].port` into 1 and `.port`. The list as one text has the index -1. @param {string} list @param {string} key */
 function placeOf(list, key) {
-    /** @param {string} text */
-    const numbers = (text) => [...text.matchAll(/\[(\d+)]|\.(\d+)(?=$|[.[])/g)];
     const own = numbers(key)[numbers(list).length];
     return own ? { index: Number(own[1] ?? own[2]), rest: key.slice(own.index + own[0].length) } : { index: -1, rest: '' };
 }

@@ -80,6 +80,17 @@ describe('layers and descriptions', { timeout: 600_000 }, () => {
         await alice.sees('Place', 'ackstwo');
     });
 
+    test('shows what an override in another spelling hides', async () => {
+        await store('prod/acme/pools', { 'pool.max-size': 5, 'my-hosts[0]': 'a' });
+        await store('prod/acme/pools/app', { 'pool.maxSize': 50, 'myHosts[0]': 'b' });
+        const alice = await logIn('alice', 'browse?ns=prod/acme/pools/app');
+        await alice.sees('50hereover prod/acme/pools', 'bhereover prod/acme/pools');
+        await alice.inspect('override-spelling');
+        await alice.click('Remove pool.maxSize', 'Remove myHosts', 'Review and save');
+        await alice.sees('inherits from prod/acme/pools:5', 'inherits from prod/acme/pools:[0] a');
+        await alice.inspect('inherited-spelling');
+    });
+
     test('offers each list if the applications differ, without a layer that the person may not read', async () => {
         const alice = await logIn('alice', `browse?ns=${BILLING}`);
         await alice.sees('global. Assumed.', 'have different layers', 'acksoneprod/acme', '1 layer that you may not read');

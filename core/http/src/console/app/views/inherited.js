@@ -3,7 +3,7 @@ import { h } from '../preact.js';
 import { send } from '../api.js';
 import { Problem } from '../problem.js';
 import { useReading } from '../reading.js';
-import { isInList } from '../lists.js';
+import { afterName, isInList } from '../lists.js';
 import { all, muted, some } from '../ui.js';
 import { value, withDots } from '../values.js';
 import { useLayers } from './layers.js';
@@ -28,7 +28,9 @@ function WithInherited({ difference: { namespace, changes }, names, show }) {
     const { layers } = useLayers({ ns: namespace });
     const lower = layers.slice(layers.indexOf(namespace) + 1);
     const { data } = useReading(JSON.stringify([lower, names]), () => Promise.all(names.map((name) => findInLayers(lower, name))));
-    const byRow = new Map(names.map((name, i) => [changes.find(({ key }) => isInList(name, key))?.key, data?.[i]]));
+    const rows = names.map((name) => changes.filter(({ key }) => isInList(name, key)));
+    // A key that is written in another spelling inherits nothing.
+    const byRow = new Map(rows.map((own, i) => [own[0]?.key, own.every(({ after }) => after === undefined) && data?.[i]]));
     return all(
         show(({ key }) => {
             const found = byRow.get(key);
@@ -56,7 +58,7 @@ function valuesOf({ name, values }) {
         h(
             'div',
             null,
-            key.length > name.length && `${key.slice(name.length)} `,
+            afterName(name, key) && `${afterName(name, key)} `,
             value(key, withDots(text), () => {}),
         );
     return some(Object.entries(values), ITEMS_MAX, 'value', (shown) => shown.map(line));

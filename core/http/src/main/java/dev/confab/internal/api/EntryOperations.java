@@ -10,6 +10,7 @@ import dev.confab.internal.replica.LayeredValues;
 import dev.confab.internal.replica.Layers;
 import dev.confab.internal.schema.Spellings;
 import dev.confab.internal.seal.Keyring;
+import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.KeyOrder;
 import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.ScheduledKeys;
@@ -196,9 +197,11 @@ final class EntryOperations {
         String layer = Objects.requireNonNull(values.layerNameOf(key));
         VersionedValue stored = call.state().namespace(layer).get(key).orElseThrow();
         String value = call.shown(layer, key, stored.value());
-        List<String> overridden = new ArrayList<>();
-        values.forEachLayer(key, (name, any) -> overridden.add(name));
-        overridden.remove(layer);
+        List<String> overridden = layers.stream()
+                .filter(name -> !name.equals(layer)
+                        && call.state().namespace(name).spellings(KeyGroups.uniform(key)).stream()
+                                .anyMatch(other -> key.equals(values.counting(other))))
+                .toList();
         Optional<String> rule = call.state().schemaOf(layer).rulesFor(key, Spellings.ALL).stream()
                 .sorted(Comparator.comparing(Rule::target))
                 .map(Rule::text)
