@@ -145,6 +145,84 @@ describe('editing', { timeout: 1_800_000 }, () => {
         await person.sees('h exists here already');
     });
 
+    test('says that a new key exists as a list or in another spelling', async () => {
+        await store('spelled', { 'h[0]': 'a', 'pool.max-size': '5', 'errors.404': 'gone' });
+        await person.open('browse?ns=spelled');
+        await person.click('Add a key');
+        await field('Key').fill('h');
+        await person.sees('h exists here already, as a list');
+        await field('Key').fill('errors');
+        await person.page.locator('dialog .note').waitFor({ state: 'detached' });
+        await field('Key').fill('pool.maxSize');
+        await field('Value').fill('6');
+        await person.sees('pool.maxSize exists here already, as pool.max-size');
+        await person.inspect('second-spelling');
+        await person.click('Add to the draft', 'Review and save');
+        await person.sees('is a second spelling of pool.max-size');
+        await person.open('browse?ns=spelled');
+        await person.click('Edit pool.maxSize', 'Use that spelling');
+        await person.sees('pool.max-size exists here already. This replaces its value.');
+        await person.click('Add to the draft');
+        await save();
+        assert.deepEqual(await stored('spelled'), { 'h[0]': 'a', 'pool.max-size': '6', 'errors.404': 'gone' });
+    });
+
+    test('copies a key or a list over its other spelling', async () => {
+        await store('camel', { 'pool.maxSize': '6', 'myHosts[0]': 'b' });
+        await store('kebab', { 'pool.max-size': '1' });
+        await store('kebab/app', { 'pool.max-size': '5', 'my-hosts[0]': 'a' });
+        await person.open('compare?from=camel&to=kebab/app');
+        for (const name of ['pool.maxSize', 'myHosts[0]']) {
+            await person.page.getByRole('checkbox', { name }).check();
+        }
+        assert.ok(await person.page.getByRole('checkbox', { name: 'pool.max-size' }).isChecked());
+        await person.inspect('compare-spellings');
+        await person.click('Copy the chosen keys into the draft');
+        await person.page.getByRole('link', { name: /^Review \d+ changes/ }).click();
+        await person.sees('pool.maxSizenone6');
+        await person.inspect('draft-spellings');
+        assert.doesNotMatch(await person.text(), /inherits|turns the text/);
+        await save();
+        assert.deepEqual(await stored('kebab/app'), await stored('camel'));
+    });
+
+    test('removes items of inner lists, also those that were cleared', async () => {
+        const allow = { 'r[0].allow[0]': 'a', 'r[0].allow[1]': 'b', 'r[0].allow[2]': 'c', 'r[0].allow[3]': '' };
+        const to = { 'r[0].to[0].host': 'x', 'r[0].to[0].port': '1', 'r[0].to[1].host': 'y' };
+        await store('inner', { ...allow, ...to, 'r[1].allow[0]': 'd', 'r[1].allow[1]': 'e', 'r[1].errors[404]': 'gone' });
+        await person.open('browse?ns=inner');
+        await person.click('Edit r', 'Remove r[0].allow[0]', 'Remove r[0].to[0]', 'Add an item');
+        await field('r[0].allow[0]').fill('');
+        await field('r[2].allow[1]').fill('f');
+        await person.click('Remove r[1].allow[1]', 'Remove r[1].allow[0]');
+        assert.equal(await person.control('Remove r[1].errors[404]').count(), 0);
+        await field('r[0].allow[0]').scrollIntoViewIfNeeded();
+        await person.inspect('inner-list');
+        await person.click('Add to the draft');
+        await save();
+        assert.deepEqual(await stored('inner'), {
+            'r[0].allow[0]': 'c',
+            'r[0].allow[1]': '',
+            'r[0].to[0].host': 'y',
+            'r[1].allow': '',
+            'r[1].errors[404]': 'gone',
+            'r[2].allow[0]': 'f',
+        });
+    });
+
+    test('points to the list editor if a text moves a masked item', async () => {
+        await store('records', { 'db[0].password': 'one', 'db[1].password': 'two' });
+        await person.open('text?ns=records');
+        await person.fill('Its own values', 'db: [{password: <hidden-2>}]');
+        await person.click('Add to the draft');
+        await person.sees('discard this text and use Edit in the row of the list');
+        await person.inspect('text-moved-mask');
+        await person.answer(/Discard/, true, () => person.click('Discard this text'));
+        await person.click('Edit db', 'Remove item 0', 'Add to the draft');
+        await save();
+        assert.deepEqual(await stored('records'), { 'db[0].password': 'two' });
+    });
+
     test('moves records with their secrets, overrides a list whole, and saves it for a time', async () => {
         await store('lists', { 'db[0].host': 'a', 'db[0].password': 'hunter2', 'db[1].host': 'b', 'errors[404]': 'gone' });
         await person.open('browse?ns=lists/app');

@@ -4,7 +4,7 @@ import { wholeValue } from '../api.js';
 import { useApi, useReading } from '../reading.js';
 import { Changes, changeRows, movedKeys, sides } from '../changes.js';
 import { addToDraft, draft, draftOf, replacedBy, unitsOf } from '../draft.js';
-import { listOf, readList, wholeList } from '../lists.js';
+import { listOf, loosely, readList, wholeList } from '../lists.js';
 import { hasKeys, hasOwnKeys, trimmed } from '../naming.js';
 import { copiedOrder } from '../order.js';
 import { useDraftRights } from '../proposals/rights.js';
@@ -85,7 +85,7 @@ function Pair({ difference, lists, base, reveal }) {
     /** A masked value is fetched whole, so that no mask is copied. */
     async function copy() {
         const keys = list
-            .filter(({ key }) => chosen.has(key) && !listOf(lists, key))
+            .filter((change) => chosen.has(unitOf(change)) && isCopyable(change) && !listOf(lists, change.key))
             .map(async ({ key, after }) =>
                 after && isHidden(after) ? { key, value: await wholeValue(source, key), mask: after } : { key, value: after ?? null },
             );
@@ -112,11 +112,12 @@ function Pair({ difference, lists, base, reveal }) {
             }),
             h('div', null, text),
         );
-    /** The items of a list are chosen together. @param {Api['Change']} change */
-    const unitOf = ({ key }) => listOf(lists, key) ?? key;
+    const dropped = new Map(list.filter(({ after }) => after === undefined).map(({ key }) => [loosely(key), key]));
+    /** The items of a list are chosen together, and so is a key with the spelling that it replaces. @param {{key: string}} change */
+    const unitOf = ({ key }) => listOf(lists, key) ?? ((added.has(key) && dropped.get(loosely(key))) || key);
     /** @param {Api['Change']} change */
     const isCopyable = ({ after = '' }) => !obstacle && !isSealed(after);
-    const temporary = new Set(expiries.filter(({ after }) => after).map(({ key }) => listOf(lists, key) ?? key));
+    const temporary = new Set(expiries.filter(({ after }) => after).map(unitOf));
     /** @param {Api['Change']} change */
     function draftMark(change) {
         const { value = null, mask } = own.find(({ key }) => key === change.key) ?? {};

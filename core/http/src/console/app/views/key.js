@@ -3,6 +3,7 @@ import { h, useState } from '../preact.js';
 import { wholeValue } from '../api.js';
 import { choiceField, choicesOf, withoutDescriptions } from '../choices.js';
 import { addToDraft, draft, setDraft } from '../draft.js';
+import { afterName } from '../lists.js';
 import { useApi } from '../reading.js';
 import { Dialog, Failure, all, button, field, muted, note, row } from '../ui.js';
 import { ENTER_HINT, isHidden, isOneLine, isSealed, valueArea } from '../values.js';
@@ -98,7 +99,10 @@ export function KeyEditor({ edit, layer, isTyped, onChange, onClose }) {
 function NewKey({ edit, onChange }) {
     const { namespace, key, isFlag } = edit;
     const settled = useSettled(key.trim());
-    const stored = useApi('Key', settled ? 'keys/-/-' : '', { query: { namespaceName: namespace, keyName: settled } });
+    const stored = useApi('StoredList', settled ? 'lists/-' : '', { query: { namespaceName: namespace, name: settled } });
+    const keys = Object.keys(stored.data?.values ?? {});
+    const spelled = keys.includes(settled) ? settled : keys.find((each) => !afterName(settled, each));
+    const respell = button('Use that spelling', () => onChange({ ...edit, key: spelled ?? key }), { class: 'small' });
     /** A whole key may be pasted as a flag's name. @param {string} typed */
     const keyOf = (typed) => (isFlag ? PREFIX + (flagOf(typed.trim()) || typed.trimStart()) : typed);
     return all(
@@ -107,6 +111,13 @@ function NewKey({ edit, onChange }) {
             value: isFlag ? key.slice(PREFIX.length) : key,
             onInput: (event) => onChange({ ...edit, key: keyOf(event.currentTarget.value) }),
         }),
-        stored.data && note('warn', `${settled} exists here already. This replaces its value.`),
+        spelled &&
+            note(
+                'warn',
+                `${settled} exists here already`,
+                spelled === settled ? '. This replaces its value.' : [`, as ${spelled}. `, respell],
+            ),
+        keys.some((each) => afterName(settled, each).startsWith('[0]')) &&
+            note('warn', `${settled} exists here already, as a list. To change its items, use Edit in its row.`),
     );
 }

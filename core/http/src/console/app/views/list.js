@@ -7,7 +7,7 @@ import { Dialog, NOT_BLANK, button, field, muted, note, row } from '../ui.js';
 import { ENTER_HINT, isSealed, valueArea, withDots } from '../values.js';
 
 /**
- * @typedef {import('../lists.js').Value & {rest: string, isOptional?: boolean}} Field with the key under which it was read
+ * @typedef {import('../lists.js').Value & {rest: string, isOptional?: boolean, isCleared?: boolean}} Field with the key under which it was read
  * @typedef {import('./key.js').Origin & {name: string, layer?: string, items: Field[][]}} ListEdit without a layer if the list is new
  */
 
@@ -59,20 +59,22 @@ export function ListEditor({ edit, isTyped, onChange, onClose }) {
     function input(own, i) {
         const label = `${name}[${i}]${own.rest}`;
         /** @param {string} value */
-        const set = (value) =>
-            splice(
-                i,
-                1,
-                items[i].map((each) =>
-                    each === own ? { ...own, value, mask: undefined, isOptional: own.isOptional && own.rest !== '' } : each,
-                ),
-            );
+        function set(value) {
+            const isOptional = own.isOptional && own.rest !== '';
+            const typed = { ...own, value, mask: undefined, isOptional, isCleared: value === '' && own.value !== '' };
+            const item = items[i].map((each) => (each === own ? typed : each));
+            splice(i, 1, item);
+        }
+        /** @param {string} path */
+        const remove = (path) => () => focusAfter(`.card:nth-child(${i + 1}) textarea`, () => splice(i, 1, without(items[i], path)));
+        const ending = innerItems(items[i], own).filter((path) => items[i].filter(({ rest }) => rest.startsWith(path)).at(-1) === own);
         return [
             valueArea(label, own.mask ? '' : own.value, set, {
                 rows: !own.mask && own.value.includes('\n') ? 4 : 1,
-                placeholder: withDots(own.mask ?? ''),
+                placeholder: own.isCleared && isDropped(items[i], own) ? 'Removed if left empty' : withDots(own.mask ?? ''),
             }),
             own.mask && !isSealed(own.mask) && button('Show', () => set(own.value), { class: 'small', 'aria-label': `Show ${label}` }),
+            ending.length > 0 && row(ending.map((path) => button(`Remove ${name}[${i}]${path}`, remove(path), { class: 'small' }))),
         ];
     }
 
@@ -125,10 +127,41 @@ export function ListEditor({ edit, isTyped, onChange, onClose }) {
 /** @param {'up' | 'down'} direction @param {number} i */
 const moveButton = (direction, i) => `[aria-label="Move ${direction} item ${i}"]`;
 
+/** Returns the items of inner lists that a field is in, such as `.allow[1]`. A map has no `[0]`. @param {Field[]} item @param {Field} own */
+const innerItems = (item, own) =>
+    [...own.rest.matchAll(/\[\d+]/g)]
+        .filter(({ index }) => item.some(({ rest }) => rest.startsWith(`${own.rest.slice(0, index)}[0]`)))
+        .map((found) => own.rest.slice(0, found.index) + found[0]);
+
+/** Removes an item of an inner list, and closes the gap. @param {Field[]} item @param {string} path @returns {Field[]} */
+function without(item, path) {
+    const list = path.slice(0, path.lastIndexOf('['));
+    /** @param {string} rest */
+    const indexOf = (rest) => (rest.startsWith(`${list}[`) ? parseInt(rest.slice(list.length + 1)) : -1);
+    const isOnly = !item.some(({ rest }) => indexOf(rest) > 0);
+    const first = item.find(({ rest }) => rest.startsWith(path));
+    return item.flatMap((own) => {
+        const index = indexOf(own.rest);
+        if (index === indexOf(path)) {
+            return isOnly && own === first ? { ...own, rest: list, value: '', mask: undefined, isCleared: false } : [];
+        }
+        return index > indexOf(path) ? { ...own, rest: own.rest.replace(`${list}[${index}]`, () => `${list}[${index - 1}]`) } : own;
+    });
+}
+
+/** @param {Field[]} item @param {Field} own */
+const isDropped = (item, own) => !own.value && (own.isCleared || own.isOptional) && innerItems(item, own).includes(own.rest);
+
+/** Leaves out the inner items that were cleared, and the new fields that were left empty. @param {Field[]} item @returns {Field[]} */
+function withoutBlanks(item) {
+    const blank = item.find((own) => isDropped(item, own));
+    return blank ? withoutBlanks(without(item, blank.rest)) : item.filter(({ value, isOptional }) => value || !isOptional);
+}
+
 /** An empty list is an empty text, as in files. @param {ListEdit} edit */
 export function listChanges({ namespace, name, layer, items }) {
     const list = layer ? name : name.trim();
-    const filled = items.map((item) => item.filter(({ value, isOptional }) => value || !isOptional)).filter((item) => item.length > 0);
+    const filled = items.map(withoutBlanks).filter((item) => item.length > 0);
     const values = filled.flatMap((item, i) =>
         item.map(({ key: readAs, rest, value, mask }) => {
             const key = `${list}[${i}]${rest}`;

@@ -92,7 +92,10 @@ final class TextOperations {
         for (String key : Comparison.of("", before, "", after).keys()) {
             if (MASK.matcher(after.getOrDefault(key, "")).find()) {
                 throw new IllegalArgumentException(JsonObject.quoted(key)
-                        + " was changed or moved, but still has a mask; write its whole value, or leave it as it was");
+                        + " was changed or moved, but still has a mask; write its whole value, or leave it as it was"
+                        + (key.contains("[") && !after.getOrDefault(key, "").contains("<sealed")
+                                ? ". To remove or move items, discard this text and use Edit in the row of the list"
+                                : ""));
             }
             changes.put(key, after.get(key));
         }
