@@ -121,6 +121,21 @@ final class ScheduleAndPlaintextWarningsTest {
     }
 
     @Test
+    void shouldWarnARollbackOnlyOfTheKeysThatItChanges() {
+        long good = put("size", "1").put(APP, "limit", "1").commit().join().revision();
+        app.put("size", "2").join();
+        schedule(put("limit", "500").put(APP, "later", "1"), 1);
+        Rollback whole = confab.rollback().namespace(APP).to(good);
+        Rollback some = confab.rollback().keys(APP, "size", "limit").to(good);
+
+        assertThat(whole.dryRun().warnings()).isEmpty();
+        assertThat(some.dryRun().warnings()).isEmpty();
+        app.put("limit", "2").join();
+        assertThat(some.dryRun().warnings()).singleElement().asString().contains("overwrite limit in");
+        assertThat(whole.commit().join().warnings()).singleElement().asString().contains("overwrite limit in");
+    }
+
+    @Test
     void shouldWarnARolloutAndItsPromotion() {
         Pending sale = schedule(put("limit", "500"), 1);
         Rollout rollout = confab.rollout()

@@ -3,6 +3,7 @@ package dev.confab.internal.checks;
 import dev.confab.internal.findings.Code;
 import dev.confab.internal.state.Assignment;
 import dev.confab.internal.state.Command;
+import dev.confab.internal.state.Namespace;
 import dev.confab.internal.state.ScheduledKeys;
 import dev.confab.internal.state.ScheduledKeys.Edit;
 import dev.confab.internal.state.ScheduledKeys.Schedule;
@@ -13,6 +14,7 @@ import dev.confab.model.ImportMode;
 import dev.confab.model.Outcome;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,9 +45,14 @@ final class ScheduleWarning implements Check {
                         .map(first -> sentence(trial, first.getKey(), first.getValue(), found.size() - 1)));
     }
 
-    /** A write that replaces a namespace also says which keys it must not have. */
+    /** A write that replaces a namespace also says which keys it must not have. A rollback names many that it leaves alone. */
     private static Stream<Edit> scheduledEdits(Trial trial) {
         State after = trial.after();
+        if (Edits.isRollback(trial.command())) {
+            return Edits.namespaces(trial.command())
+                    .filter(namespace -> ScheduledKeys.isAnyIn(after, namespace))
+                    .flatMap(namespace -> ScheduledKeys.of(after, namespace, changedKeys(trial, namespace)));
+        }
         Set<String> replaced = Edits.assignments(trial.command()).stream()
                 .filter(each -> each.mode() == ImportMode.REPLACE)
                 .map(Assignment::namespace)
@@ -56,6 +63,14 @@ final class ScheduleWarning implements Check {
                         .filter(each -> !replaced.contains(each.getKey()))
                         .flatMap(each -> ScheduledKeys.of(
                                 after, each.getKey(), each.getValue().keySet())));
+    }
+
+    private static List<String> changedKeys(Trial trial, String namespace) {
+        Namespace before = trial.before().namespace(namespace);
+        Namespace after = trial.after().namespace(namespace);
+        return Stream.concat(before.keys().stream(), after.keys().stream())
+                .filter(key -> !Objects.equals(before.value(key), after.value(key)))
+                .toList();
     }
 
     private static boolean isOwn(Schedule schedule, Outcome outcome) {
