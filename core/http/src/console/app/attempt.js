@@ -32,6 +32,7 @@ const DRAFT = '#/draft';
  * @property {string} what equal for a repetition of the write
  * @property {string} mark in its reason
  * @property {string} namespace one that it changes
+ * @property {import('./proposals/names.js').Name} [proposal] if it only stores that one, and so changes no value
  * @property {number} after a revision from before it
  * @property {Origin} origin
  * @property {number} misses how often a node that was up to date did not have it
@@ -92,16 +93,21 @@ export function settle(made, saved) {
     attempt.set({ ...made, state: 'saved', saved });
 }
 
+/** @param {Attempt} made */
+export const nounOf = ({ proposal }) => (proposal ? 'proposal' : 'save');
+
 /** Returns what the user should know of it. @param {Attempt} made */
-export function describe({ state, why = '', saved }) {
+export function describe({ state, why = '', saved, proposal }) {
+    const verb = proposal ? 'proposed' : 'saved';
+    const revision = saved?.revision ? ` as revision ${saved.revision}` : '';
     if (saved?.end) {
         return `Your save went through, but its schedule was ${saved.end}.`;
     }
     return {
         sending: 'It has no answer yet.',
-        unknown: `It is unknown whether this was saved. ${why && `${why} `}The console keeps looking, also on other pages and after a reload.`,
-        missing: 'It has not been saved so far. Nothing is lost here, so you can try again.',
-        saved: saved?.revision ? `Your save went through as revision ${saved.revision}.` : 'Your save went through.',
+        unknown: `It is unknown whether this was ${verb}. ${why && `${why} `}The console keeps looking, also on other pages and after a reload.`,
+        missing: `It has not been ${verb} so far. Nothing is lost here, so you can try again.`,
+        saved: proposal ? 'Your proposal was stored.' : `Your save went through${revision}.`,
         failed: why,
     }[state];
 }
@@ -131,7 +137,8 @@ export async function look(made) {
         } else if (isTemporary) {
             attempt.set({ ...made, why: Problem.is(error, 'no-quorum') ? NO_MAJORITY : error.message });
         } else {
-            const why = `The console cannot find out whether this was saved, so check ${made.namespace} before you try again. ${error.message}`;
+            const place = made.proposal ? 'the open proposals' : made.namespace;
+            const why = `The console cannot find out whether this was stored, so check ${place} before you try again. ${error.message}`;
             attempt.set({ ...made, state: 'failed', why });
         }
     }

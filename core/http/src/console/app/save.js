@@ -1,6 +1,6 @@
 // Makes a write. If its answer is lost, it waits for what `attempt.js` finds out.
 import { refresh, send } from './api.js';
-import { attempt, describe, isAttended, isUndecided, look, originOfSave, settle } from './attempt.js';
+import { attempt, describe, isAttended, isUndecided, look, nounOf, originOfSave, settle } from './attempt.js';
 import { Problem } from './problem.js';
 
 /** Returns a reason as its author typed it. @param {string} reason */
@@ -12,11 +12,11 @@ export const withoutMark = (reason) => reason.replace(/\[console \w+] ?/, '');
 /**
  * The reason gets a random mark, by which the write can be found. An earlier write of unknown outcome is looked for first.
  * If the outcome is unknown and the user leaves the view, this fails, and the frame tells them the rest.
- * @param {{path: string, namespace: string, reason: string} & import('./api.js').Options} write
+ * @param {{path: string, namespace: string, reason: string, proposal?: Attempt['proposal']} & import('./api.js').Options} write
  * @param {(text: string) => void} report
  * @returns {Promise<Saved>}
  */
-export async function save({ path, namespace, reason, ...options }, report) {
+export async function save({ path, namespace, reason, proposal, ...options }, report) {
     const what = JSON.stringify([path, namespace, options.query, options.body], withoutPreview);
     const page = location.hash;
     const origin = originOfSave();
@@ -24,17 +24,17 @@ export async function save({ path, namespace, reason, ...options }, report) {
     if (late?.saved && late.what === what) {
         return late.saved;
     } else if (late && late.origin.units.length > 0 && origin.units.length > 0) {
-        throw new Error('Your earlier save went through after all. Check what is left of your draft, and save again.');
+        throw new Error(`Your earlier ${nounOf(late)} was stored after all. Check what is left of your draft, and try again.`);
     }
     const { revision: after } = await send('Head', 'head');
     if (attempt.value?.state === 'sending') {
-        throw new Error('Your earlier save has no answer yet. Try again in a moment.');
+        throw new Error(`Your earlier ${nounOf(attempt.value)} has no answer yet. Try again in a moment.`);
     }
     // A repetition has the same mark, since either may be the one that commits.
     const repeated = isUndecided(attempt.value) && attempt.value.what === what ? attempt.value : null;
     const mark = repeated?.mark ?? `[console ${crypto.getRandomValues(new Uint32Array(1))[0].toString(36)}]`;
     /** @type {Attempt} */
-    const made = { state: 'sending', what, mark, namespace, after: repeated?.after ?? after, origin, misses: 0 };
+    const made = { state: 'sending', what, mark, namespace, proposal, after: repeated?.after ?? after, origin, misses: 0 };
     isAttended.set(location.hash === page);
     attempt.set(made);
     try {
@@ -88,7 +88,7 @@ async function outcome(report) {
     if (attempt.value?.saved) {
         return attempt.value.saved;
     }
-    throw new Error(attempt.value ? describe(attempt.value) : 'It is unknown whether this was saved.');
+    throw new Error(attempt.value ? describe(attempt.value) : 'It is unknown whether this was stored.');
 }
 
 /** @param {EventTarget[]} values */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { randomBytes } from 'node:crypto';
+import { generateKeyPairSync, randomBytes } from 'node:crypto';
 import { after, before, describe, test } from 'node:test';
 import { Cluster } from './cluster.js';
 import { Person, startBrowser } from './person.js';
@@ -40,6 +40,20 @@ async function plant(namespace, values, timing) {
     const content = JSON.stringify({ format: 1, namespaces: { [namespace]: { values } }, timing });
     assert.equal(await sendAs('alice', 'PUT', `${key}?expiresAfter=1h&because=More+load`, content), 200);
     return { view: `proposal?prefix=${namespace}&id=${id}`, key };
+}
+
+/** Changes a size from 1 to 2, and returns the view that undoes this. */
+async function undoView(namespace) {
+    await cluster.api(`PUT keys/${namespace}/size`, '1');
+    return `undo?ns=${namespace}&revision=${(await cluster.api(`PUT keys/${namespace}/size`, '2')).revision}`;
+}
+
+async function proposeWayBack(view) {
+    const { dev } = people;
+    await dev.open(view);
+    await dev.fill('Reason', 'INC-3');
+    await dev.click('Propose');
+    await dev.sees('It waits for an approver');
 }
 
 const isApproval = (url) => url.pathname.includes('/approvals/') && !url.searchParams.has('dryRun');
@@ -165,6 +179,150 @@ describe('required approvals', { timeout: 600_000 }, () => {
             assert.deepEqual(await stored(namespace), { size: '1' });
             assert.ok((await cluster.api(`GET history/${namespace}`)).commits[0].rollbackTo);
         }
+    });
+
+    test('tells the approver what a way back overwrites, and what it undoes only in part', async () => {
+        const { dev, bob } = people;
+        const namespace = 'prod/acme/overwritten';
+        await cluster.api(`PUT keys/${namespace}/size`, '1');
+        const changes = [namespace, `${namespace}-too`].map((name) => ({ namespace: name, key: 'size', value: '2' }));
+        const { revision } = await cluster.api('POST transactions', { changes });
+        const later = await cluster.api(`PUT keys/${namespace}/size`, '3');
+        for (const [name, view, warning] of [
+            ['undo', `revision=${revision}`, `Overwrites revision ${later.revision} of user:root`],
+            ['rollback', `to=${revision - 1}`, `only a part of revision ${revision}, which also changed ${namespace}-too`],
+        ]) {
+            await proposeWayBack(`${name}?ns=${namespace}&${view}`);
+
+            await bob.open(dev.page.url().split('#/')[1]);
+
+            await bob.sees('The node writes this', warning);
+            await dev.sees(warning);
+            await bob.inspect(`approve-${name}`);
+        }
+    });
+
+    test('needs a reason to propose an undo, but approves a stored one that has none', async () => {
+        const { dev, bob } = people;
+        const namespace = 'prod/acme/reasoned';
+        const view = await undoView(namespace);
+        await dev.open(view);
+        await dev.sees('until somebody else approves');
+        assert.equal(await dev.page.getByLabel('Reason').evaluate((input) => input.validity.valid), false);
+
+        const id = randomBytes(8).toString('hex');
+        const content = { format: 3, namespaces: { [namespace]: { values: {} } }, rollback: { undo: Number(view.split('=').at(-1)) } };
+        const key = `keys/proposals/${namespace}/proposal-${id}-secret?expiresAfter=1h&because=%5Bconsole+a%5D+`;
+        assert.equal(await sendAs('dev', 'PUT', key, JSON.stringify(content)), 200);
+        await bob.open(`proposal?prefix=${namespace}&id=${id}`);
+        await bob.click('Approve and save');
+        await bob.sees('Saved as');
+        assert.deepEqual(await stored(namespace), { size: '1' });
+    });
+
+    test('lists an undo as one, lets it be proposed again once stale, and shows what its approval wrote', async () => {
+        const { dev, bob } = people;
+        const namespace = 'prod/acme/again';
+        const view = await undoView(namespace);
+        const subject = `INC-3It undoes revision ${view.split('=').at(-1)}.`;
+        await proposeWayBack(view);
+        await cluster.api(`PUT keys/${namespace}/other`, '1');
+        await bob.open('browse');
+        await bob.sees(`${subject}stale`);
+        await bob.inspect('listed-undo');
+
+        await dev.sees('has changed since');
+        await dev.inspect('stale-undo');
+        await dev.click('Start this undo again');
+        await dev.fill('Reason', 'INC-3');
+        await dev.click('Propose');
+        await dev.sees('It waits for an approver');
+        await bob.open(dev.page.url().split('#/')[1]);
+        await bob.click('Approve and save');
+        await bob.sees('Saved as');
+        await cluster.api(`PUT keys/${namespace}/size`, '9');
+
+        await dev.sees('Approved by user:bob', 'size21');
+        assert.equal(await dev.control('Start this undo again').count(), 0);
+        await dev.inspect('approved-undo');
+        await bob.open('proposals');
+        await bob.sees(subject);
+    });
+
+    test('calls a proposal whose answer was lost a proposal, also after a reload', async (context) => {
+        const { dev } = people;
+        context.after(() => dev.page.unrouteAll());
+        for (const [namespace, loseAnswer] of [
+            ['prod/acme/unanswered', (route) => route.abort()],
+            ['prod/acme/reloaded', () => dev.answer(/beforeunload/, true, () => dev.page.reload())],
+        ]) {
+            await dev.open(await undoView(namespace));
+            await dev.fill('Reason', 'INC-4');
+            const held = new Promise((resolve) => dev.page.route(/v1\/proposals\/.*because=/, resolve, { times: 1 }));
+            await dev.click('Propose');
+            const route = await held;
+            await route.fetch();
+
+            await loseAnswer(route);
+
+            await dev.page.getByText(/^Your (save|proposal) w/).waitFor();
+            assert.match(await dev.text(), /Your proposal was stored\./);
+            assert.doesNotMatch(await dev.text(), /Your save|See who has it/);
+            await dev.inspect('lost-proposal');
+            await dev.page.getByRole('link', { name: 'See the proposal' }).click();
+            await dev.sees(`Proposal for ${namespace}`, 'It waits for an approver');
+            await dev.page.getByRole('button', { name: 'Dismiss' }).click();
+        }
+    });
+
+    test('says what to do if a decision has no answer, and shows one that arrived', async () => {
+        const { alice, bob } = people;
+        const isDecision = (url) => url.searchParams.has('revision') && !url.searchParams.has('dryRun');
+        for (const [i, [person, action, end]] of [
+            [bob, 'Approve and save', 'Approved by user:bob'],
+            [bob, 'Reject', /Closed by user:bob.*Rejected/],
+            [alice, 'Withdraw', /Closed by user:alice.*Withdrawn/],
+        ].entries()) {
+            await person.open((await plant(`prod/acme/decided-${i}`, { size: '2' })).view);
+            await person.fill('Why you', 'Too big');
+            await person.page.route(isDecision, (route) => route.abort(), { times: 1 });
+            await person.click(action);
+            await person.sees('It is unknown whether your decision was stored', 'try again');
+
+            await person.page.route(isDecision, (route) => route.fetch().then(() => route.abort()), { times: 1 });
+            await person.click(action);
+
+            await person.sees(end);
+            assert.doesNotMatch(await person.text(), /unknown|Your save/);
+        }
+    });
+
+    test('shows why a plaintext password is not stored in a proposal, and lets the proposer force it', async () => {
+        const { dev, bob } = people;
+        const namespace = 'prod/acme/plain';
+        const publicKey = generateKeyPairSync('x25519').publicKey.export({ type: 'spki', format: 'der' }).subarray(-32).toString('base64');
+        await cluster.api(`PUT keys/${namespace}/size`, '1');
+        await dev.open(`text?ns=${namespace}&format=properties`);
+        await dev.fill('Its own values', 'size=1\ndb.password=hunter2');
+        await dev.click('Add to the draft');
+        await dev.fill('Reason', 'A test account');
+        // The preview has accepted it, so the refusal is that of the route that stores it.
+        const seal = (route) => cluster.api(`PUT sealing/${namespace}/secrets`, { publicKey }).then(() => route.continue());
+        await dev.page.route(/v1\/proposals\/.*because=/, seal, { times: 1 });
+
+        await dev.click('Propose');
+
+        await dev.page.locator('form', { hasText: 'looks like a new secret' }).waitFor();
+        await dev.sees('[plaintext]');
+        assert.deepEqual((await cluster.api(`GET history/proposals/${namespace}`)).commits, []);
+        await dev.inspect('proposed-plaintext');
+        await dev.page.getByLabel(/^Force it.*: plaintext$/).check();
+        await dev.click('Propose');
+        await dev.sees('It waits for an approver');
+        await bob.open(dev.page.url().split('#/')[1]);
+        await bob.sees('An approval overrules only: plaintext');
+        await bob.click('Approve and save');
+        await bob.sees('Saved as');
     });
 
     test('lets a proposer propose the end of a temporary value', async () => {

@@ -209,6 +209,47 @@ describe('what happens later', { timeout: 600_000 }, () => {
         await alice.sees('brieftemporary value ended', 'rateno longer temporary', 'sameno longer temporary');
     });
 
+    test('leaves a temporary value running through a rollback of another key', async () => {
+        const ns = 'prod/acme/running';
+        await store(ns, { limit: 100, name: 'shop' });
+        await cluster.api(`PUT keys/${ns}/limit?expiresAfter=30m`, '0');
+        const { revision } = await store(ns, { name: 'shpo' });
+        await logIn(`arrival?ns=${ns}&revision=${revision}`);
+
+        await alice.click('Roll back this and later changes', 'Roll back');
+
+        await alice.sees('Saved as');
+        await alice.open('pending');
+        await alice.sees('limit is 0It goes back to 100');
+        await alice.open('browse');
+        await alice.sees('nameshpo→shop');
+        assert.doesNotMatch(await alice.page.locator('.recent tbody tr').first().innerText(), /limit|temporary/);
+    });
+
+    test('does not say that a temporary secret has ended if it was made permanent', async () => {
+        const ns = 'prod/acme/kept';
+        await cluster.api(`PUT keys/${ns}/kept.password?expiresAfter=1h`, 'hunter2');
+        await cluster.api(`PUT keys/${ns}/kept.password`, 'hunter2');
+
+        await logIn('browse');
+
+        await alice.sees('kept.passwordexpiry removed');
+    });
+
+    test('warns a rollback only of the schedules of keys that it changes', async () => {
+        const namespace = 'prod/acme/unrelated';
+        const { revision } = await store(namespace, { size: 1, limit: 1 });
+        await store(namespace, { size: 2 });
+        await schedule(4, { namespace, key: 'limit', value: '5' });
+        await logIn(`rollback?ns=${namespace}&to=${revision}`);
+        await alice.sees('size21', 'accept this');
+        assert.doesNotMatch(await alice.text(), /due to overwrite/);
+
+        await store(namespace, { limit: 2 });
+
+        await alice.sees(`is due to overwrite limit in ${namespace}`);
+    });
+
     test('words a schedule and a duration for people', async () => {
         const namespace = 'prod/acme/words';
         await store(namespace, { size: 1 });

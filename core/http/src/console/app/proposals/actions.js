@@ -36,7 +36,8 @@ export function proposeRollback(id, { reason, ...rollback }, shown, report) {
 /** @param {import('./names.js').Name} name @param {Api['NewProposal']} body @param {string} reason @param {Report} report */
 async function store(name, body, reason, report) {
     const { prefix, id } = name;
-    await save({ path: 'proposals/-', query: { namespaceName: prefix, id }, body, namespace: homeOf(prefix), reason }, report);
+    const query = { namespaceName: prefix, id };
+    await save({ path: 'proposals/-', query, body, namespace: homeOf(prefix), reason, proposal: name }, report);
     return name;
 }
 
@@ -65,6 +66,6 @@ export async function close(proposal, because) {
 function explain(error) {
     refresh();
     throw Problem.isOutcomeUnknown(error)
-        ? new Error('It is unknown whether this was saved. This page shows it as soon as a node answers.')
+        ? new Error('It is unknown whether your decision was stored. If this page does not show it once a node answers, try again.')
         : error;
 }

@@ -37,8 +37,9 @@ export function eventParts({ what, namespace, key, before, after }, commit, reve
     switch (what) {
         case 'expiry': {
             const written = commit.changes.find((each) => each.what === 'value' && each.namespace === namespace && each.key === key);
-            const isReplaced = written !== undefined && (written.before !== written.after || hasMask(written.after ?? ''));
-            return [keyName(key), badge('warn', after ? 'temporary' : isReplaced ? 'temporary value ended' : 'no longer temporary')];
+            const ifEqual = hasMask(written?.after ?? '') ? 'expiry removed' : 'no longer temporary'; // masked values may differ
+            const isReplaced = written?.before !== written?.after;
+            return [keyName(key), badge('warn', after ? 'temporary' : isReplaced ? 'temporary value ended' : ifEqual)];
         }
         case 'dropped':
             return [keyName(key), badge('bad', 'schedule dropped')];

@@ -9,11 +9,13 @@ import { Form, all, loaded, muted, submit } from '../ui.js';
 import { verdict } from '../values.js';
 import { reworded } from '../words.js';
 import { showSaved, unchangedKeys, unseenInSecrets } from './preview.js';
+import { useOverwritten } from './proposal-end.js';
 
 /** @param {{proposal: import('../proposals/state.js').Proposal, otherwise: (why: string) => Children, onApproved: () => void}} props */
 export function NodeApproval({ proposal, otherwise, onApproved }) {
     const { content, list, timing, force } = proposal;
     const preview = useApi('Tried', 'approvals/-', { method: 'POST', query: { ...queryOf(proposal), dryRun: true } });
+    const remark = useOverwritten(proposal);
     if (preview.error) {
         return otherwise(preview.error.message);
     }
@@ -28,7 +30,7 @@ export function NodeApproval({ proposal, otherwise, onApproved }) {
 
     return loaded(preview, (shown) =>
         all(
-            differences(shown.differences, preview.reveal, Infinity),
+            differences(shown.differences, preview.reveal, Infinity, remark),
             unseenInSecrets(list, shown),
             askedForce(force, [shown]),
             verdict(shown, { asked: force }),

@@ -1,7 +1,7 @@
 // The notices above every page: that it is out of date, and what became of the user's last save.
 import { h, useEffect } from '../preact.js';
 import { warnings } from '../api.js';
-import { attempt, describe, isAttended, lookLater } from '../attempt.js';
+import { attempt, describe, isAttended, lookLater, nounOf } from '../attempt.js';
 import { connection, currentAt, missed } from '../contact.js';
 import { IF_IT_LASTS } from '../problem.js';
 import { button, link, note, time } from '../ui.js';
@@ -43,16 +43,19 @@ export function SaveNotice() {
     if (!made || (isToldInPlace && !made.saved)) {
         return null;
     }
-    const { state, saved, namespace } = made;
+    const { state, saved, namespace, proposal } = made;
+    const subject = `Your ${nounOf(made)} ${proposal ? `for ${proposal.prefix}` : `in ${namespace}`}`;
     const dismiss = button(state === 'unknown' ? 'Stop looking' : 'Dismiss', () => attempt.set(null), { class: 'small' });
     return saved
-        ? note('info', describe(made), ' ', linkTo(saved, namespace), ' ', dismiss)
-        : note(state === 'failed' ? 'bad' : 'warn', `Your save in ${namespace}: ${describe(made)} `, state !== 'sending' && dismiss);
+        ? note('info', describe(made), ' ', linkTo(saved, made), ' ', dismiss)
+        : note(state === 'failed' ? 'bad' : 'warn', `${subject}: ${describe(made)} `, state !== 'sending' && dismiss);
 }
 
-/** @param {import('../attempt.js').Saved} saved @param {string} ns */
-function linkTo({ revision, rollout, isPending }, ns) {
-    if (rollout) {
+/** @param {import('../attempt.js').Saved} saved @param {import('../attempt.js').Attempt} made */
+function linkTo({ revision, rollout, isPending }, { namespace: ns, proposal }) {
+    if (proposal) {
+        return link('See the proposal', 'proposal', proposal);
+    } else if (rollout) {
         return link('See the rollout', 'rollout', { id: rollout });
     }
     return isPending ? link('See what is pending', 'pending') : link('See who has it', 'arrival', { ns, revision });

@@ -1,14 +1,15 @@
 // What became of a proposal that is not open, and what it was about.
 import { h } from '../preact.js';
 import { useApi } from '../reading.js';
-import { Changes } from '../changes.js';
+import { Changes, differences } from '../changes.js';
 import { unitsOf } from '../draft.js';
 import { replacedList } from '../lists.js';
-import { all, link, muted, note, some, table, time } from '../ui.js';
+import { all, link, loaded, muted, note, some, table, time } from '../ui.js';
 import { keyName, value } from '../values.js';
 import { rewordedReason } from '../words.js';
 import { transaction } from '../writes.js';
 import { keyNames } from './preview.js';
+import { useLaterChanges } from './rollback.js';
 
 const ROWS_MAX = 50;
 
@@ -45,7 +46,7 @@ function approvedWrite({ rollout, phase, due, revision }, ns) {
     return due ? link(all('It is due at ', time(due)), 'pending') : link(`See revision ${revision}`, 'history', { ns, upTo: revision });
 }
 
-/** Says what a proposed rollback or undo goes back to. @param {Proposal} proposal */
+/** Says what a proposed rollback or undo goes back to. @param {Api['Proposal']} proposal */
 export function rollbackSubject({ content }) {
     if (!content?.rollback) {
         return null;
@@ -53,22 +54,33 @@ export function rollbackSubject({ content }) {
     const { undo, revision, key } = content.rollback;
     const [ns] = content.namespaces;
     const target = link(`revision ${revision}`, 'history', { ns, upTo: revision });
-    return h('p', null, undo ? 'It undoes ' : ['It rolls ', key && [keyName(key), ' of '], `${ns} back to `], target, '.');
+    return h('div', null, undo ? 'It undoes ' : ['It rolls ', key && [keyName(key), ' of '], `${ns} back to `], target, '.');
 }
+
+/** Returns the remark for the rows in which a proposed undo overwrites a later change. @param {Proposal} proposal */
+export const useOverwritten = ({ content }) =>
+    useLaterChanges(content?.namespaces ?? [], content?.rollback?.undo && content.rollback.revision);
 
 /** Its values beside today's, by a dry run, since only the node knows what to mask. @param {{proposal: Proposal}} props */
 export function ProposedValues({ proposal }) {
-    const { state, list } = proposal;
+    const { state, list, content, approval } = proposal;
+    const remark = useOverwritten(proposal);
     const { path, ...request } = dryRunOf(proposal);
     const tried = useApi('Tried', state === 'approved' || state === 'invalid' ? '' : path, request);
     return all(
         list.length > 0 && (state === 'approved' ? h(ApprovedValues, { proposal }) : muted('It concerns ', keyNames(unitsOf(list)))),
+        approval && content?.rollback && content.namespaces.map((ns) => h(Written, { key: ns, ns, revision: approval.revision })),
         tried.data?.differences.map(({ namespace, ...difference }) =>
             h(
                 'section',
                 { key: namespace },
                 h('h2', null, link(namespace, 'browse', { ns: namespace })),
-                h(Changes, { difference, titles: ['Now', 'Proposed'], reveal: (key) => tried.reveal(key, namespace) }),
+                h(Changes, {
+                    difference,
+                    titles: ['Now', 'Proposed'],
+                    reveal: (key) => tried.reveal(key, namespace),
+                    name: ({ key }) => all(keyName(key), remark(namespace, key)),
+                }),
             ),
         ),
     );
@@ -84,6 +96,13 @@ function dryRunOf({ content, list }) {
     return undo
         ? { path: 'reverts/-', method: 'POST', query: { ...query, revision } }
         : { path: 'rollbacks/-', query, body: { to: String(revision), keys: key ? [key] : undefined } };
+}
+
+/** What that commit changed there. @param {{ns: string, revision: number}} props */
+function Written({ ns, revision }) {
+    const query = { namespaceName: ns, from: revision - 1, to: revision };
+    const found = useApi('Difference', 'differences/-', { query, dependsOn: revision });
+    return loaded(found, (difference) => differences([difference], found.reveal));
 }
 
 /** A dry run would show nothing, since they are today's values. @param {{proposal: Proposal}} props */

@@ -9,13 +9,14 @@ import { approve, close } from '../proposals/actions.js';
 import { timingOf } from '../proposals/format.js';
 import { homeOf, root } from '../proposals/names.js';
 import { readAsDraft, withMoves } from '../proposals/state.js';
-import { Form, NOT_BLANK, address, all, badge, button, field, go, loaded, muted, note, row, submit, time } from '../ui.js';
+import { Form, NOT_BLANK, address, all, badge, button, field, go, link, loaded, muted, note, row, submit, time } from '../ui.js';
 import { marked } from '../unseen.js';
 import { useWork } from '../work.js';
 import { NodeApproval } from './node-approval.js';
 import { showSaved, unchangedKeys, usePreview } from './preview.js';
 import { ProposedValues, ending, rollbackSubject } from './proposal-end.js';
 import { EnforcementNotice, turnedOff } from './proposals.js';
+import { PartlyUndone } from './rollback.js';
 
 /** All other states warn. @type {Record<string, 'info' | 'bad' | 'good'>} */
 const TONES = { open: 'info', invalid: 'bad', approved: 'good' };
@@ -79,10 +80,11 @@ const useTyped = ({ prefix, id }) =>
 
 /** @param {{proposal: Found}} props */
 function Details({ proposal }) {
-    const { state, obstacle, approval, removal, list, prefix, id } = proposal;
+    const { state, obstacle, approval, removal, list, content, prefix, id } = proposal;
     const url = new URL(address('proposal', { prefix, id }), location.href).href;
     const canBeRetimed = state === 'overdue' && proposal.approveAs === 'writer';
     const isOpen = state === 'open' || canBeRetimed;
+    const back = content?.rollback && wayBack(content.namespaces[0], content.rollback);
     return all(
         ending(proposal),
         canBeRetimed
@@ -93,9 +95,11 @@ function Details({ proposal }) {
             ? [
                   field('Link for a colleague', { readOnly: true, value: url, onFocus: (event) => event.currentTarget.select() }),
                   h(EnforcementNotice, null),
+                  back?.view === 'rollback' && h(PartlyUndone, { at: back.at }),
                   h(Approval, { proposal }),
               ]
             : [h(LeftOver, { proposal }), h(ProposedValues, { proposal })],
+        back && !isOpen && !approval && state !== 'invalid' && row(link(`Start this ${back.view} again`, back.view, back.at)),
         !removal && h(Closing, { proposal }),
         list.length > 0 &&
             state !== 'invalid' &&
@@ -103,6 +107,10 @@ function Details({ proposal }) {
             h(Form, { onSubmit: () => copyToDraft(list) }, row(h('button', null, 'Copy into my draft'))),
     );
 }
+
+/** Returns the view in which it was proposed. @param {string} ns @param {{undo: boolean, revision: number, key?: string}} rollback */
+const wayBack = (ns, { undo, revision, key }) =>
+    undo ? { view: 'undo', at: { ns, revision } } : { view: 'rollback', at: { ns, key, to: revision } };
 
 /** Shows what was typed into fields that are gone. @param {{proposal: Found}} props */
 function LeftOver({ proposal }) {

@@ -4,6 +4,7 @@ import { useApi, useReading } from '../reading.js';
 import { homeOf, nameAt, root } from '../proposals/names.js';
 import { readProposal } from '../proposals/state.js';
 import { all, authorship, badge, link, loaded, muted, note, row, some, table, time } from '../ui.js';
+import { rollbackSubject } from './proposal-end.js';
 
 /** Each costs a request. */
 const SHOWN_MAX = 10;
@@ -49,7 +50,8 @@ export function OpenProposals() {
 /** Its reason, and a mark if it cannot be approved. @param {{name: import('../proposals/names.js').Name}} props */
 function Summary({ name }) {
     const { data } = useReading(`${name.prefix} ${name.id}`, () => readProposal(name));
-    return data ? all(data.reason, MARKED.includes(data.state) && muted(badge('warn', data.state), ' ', data.obstacle)) : null;
+    const mark = data && MARKED.includes(data.state) && muted(badge('warn', data.state), ' ', data.obstacle);
+    return data ? all(data.reason, rollbackSubject(data), mark) : null;
 }
 
 export function ClosedProposals() {
@@ -97,7 +99,7 @@ function ClosedIn({ namespace }) {
 function closedCells(proposal) {
     const { prefix, id, reason, state, removal } = proposal;
     return [
-        link(reason || id, 'proposal', { prefix, id }),
+        all(link(reason || id, 'proposal', { prefix, id }), rollbackSubject(proposal)),
         authorship(proposal),
         removal && (state === 'expired' ? all('nobody', muted(time(removal.time))) : authorship(removal)),
         outcome(proposal),

@@ -22,6 +22,17 @@ const LATER_NAMESPACES_MAX = 10;
 /** @param {import('../ui.js').ViewProps} props */
 export function Rollback({ at: { ns, key, to } }) {
     const place = address('rollback', { ns, key, to });
+    const preview = h(Preview, { ns, place, action: 'Roll back', path: 'rollbacks/-', body: { to, keys: key ? [key] : undefined } });
+    return all(
+        h('h1', null, `Roll ${key ?? ns} back to ${toTyped(to).replace(/^\d+$/, 'revision $&')}`),
+        !key && h(WithoutBelow, { ns }),
+        h(PartlyUndone, { at: { ns, key, to } }, preview),
+    );
+}
+
+/** Warns of the commits of which that rollback undoes only a part. @param {{at: {ns: string, key?: string, to?: string | number}, children?: Children}} props */
+export function PartlyUndone({ at: { ns, key, to }, children }) {
+    const from = address('rollback', { ns, key, to });
     const shared = useApi('SharedCommits', 'shared-commits/-', { query: { namespaceName: ns, key, since: to } });
     /** @param {Api['SharedCommits']['commits'][number]} commit */
     function warning({ revision, namespaces, unreadable }) {
@@ -29,18 +40,14 @@ export function Rollback({ at: { ns, key, to } }) {
         return note(
             'warn',
             `This undoes only a part of revision ${revision}, which also changed ${others.join(', ')}. `,
-            unreadable > 0 ? 'An administrator can undo it whole.' : h(UndoWhole, { ns, revision, from: place }),
+            unreadable > 0 ? 'An administrator can undo it whole.' : h(UndoWhole, { ns, revision, from }),
         );
     }
-    return all(
-        h('h1', null, `Roll ${key ?? ns} back to ${toTyped(to).replace(/^\d+$/, 'revision $&')}`),
-        !key && h(WithoutBelow, { ns }),
-        loaded(shared, ({ commits, more }) => [
-            commits.map(warning),
-            more && note('warn', 'It also undoes older commits, which may have changed other namespaces too.'),
-            h(Preview, { ns, place, action: 'Roll back', path: 'rollbacks/-', body: { to, keys: key ? [key] : undefined } }),
-        ]),
-    );
+    return loaded(shared, ({ commits, more }) => [
+        commits.map(warning),
+        more && note('warn', 'It also undoes older commits, which may have changed other namespaces too.'),
+        children,
+    ]);
 }
 
 /** @param {import('../ui.js').ViewProps} props */
@@ -73,7 +80,7 @@ function UndoWhole({ ns, revision, from }) {
  * Returns the remark for a row whose key was changed after the commit that is undone.
  * @param {string[]} namespaces @param {unknown} undone its revision, or nothing in a rollback
  */
-function useLaterChanges(namespaces, undone) {
+export function useLaterChanges(namespaces, undone) {
     /** @param {string} namespaceName */
     async function laterChanges(namespaceName) {
         const { commits } = await send('History', 'history/-', { query: { namespaceName, ...LATER_PAGE } });
@@ -154,7 +161,7 @@ function Preview({ ns, place, action, path, query, body }) {
         h(
             Form,
             { onSubmit: mustPropose ? onPropose : onSave },
-            reasonField(reason, setReason),
+            reasonField(reason, setReason, mustPropose),
             submit(mustPropose ? 'Propose' : action, !isPossible || isNeedless),
             mustPropose && muted('Nothing changes until somebody else approves it.'),
         ),
