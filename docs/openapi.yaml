@@ -1481,7 +1481,7 @@ components:
       required: [applied, rejecting, pending, silent, restarts], properties: {
       applied: {$ref: '#/components/schemas/Texts'}, rejecting: {$ref: '#/components/schemas/TextsByName', description: With the reason.},
       pending: {$ref: '#/components/schemas/Texts'}, silent: {$ref: '#/components/schemas/Texts'},
-      vanished: {$ref: '#/components/schemas/Texts', description: They stopped answering within the last hour without leaving.},
+      vanished: {$ref: '#/components/schemas/Texts', description: 'They stopped answering within the last hour without leaving, and may read a changed layer.'},
       restarts: {$ref: '#/components/schemas/Restarts'},
       refusedClientsOf: {$ref: '#/components/schemas/Texts', description: The namespaces at or below the change whose clients were refused in the last 5 minutes.},
       restartsUnreported: {$ref: '#/components/schemas/Texts', description: The clients of the change that may have more pending restarts than the 50 in their reports.},

@@ -7,6 +7,7 @@ import { Person, startBrowser } from './person.js';
 
 const WEB = 'prod/acme/web';
 const cluster = new Cluster();
+const ADDED = 'prod/shared/db';
 const agents = {};
 let browser, person, revision;
 
@@ -30,8 +31,10 @@ describe('the agents of two tenants', { timeout: 600_000 }, () => {
         await cluster.api('PUT grants?principal=cert:localhost&namespace=prod&right=READ');
         await cluster.api('PATCH namespaces/prod/globex/web', { values: { size: 1 } });
         ({ revision } = await cluster.api(`PATCH namespaces/${WEB}`, { values: { size: 1 } }));
+        await cluster.api(`PATCH namespaces/${ADDED}`, { values: { pool: 1 } });
         const start = async (tenant) => {
             const words = [`prod/${tenant}/web`, `--node=${tenant}-1`, '--check=true'];
+            words.push(...(tenant === 'globex' ? [`--all-layers=prod/globex/web,prod/globex,${ADDED},prod,global`] : []));
             agents[tenant] = await cluster.startFileAgent(`${tenant}.properties`, ...words);
         };
         await Promise.all(['acme', 'globex'].map(start));
@@ -107,7 +110,8 @@ describe('the agents of two tenants', { timeout: 600_000 }, () => {
         await person.inspect('uptake-dead');
 
         await person.open(`arrival?ns=${WEB}&revision=${revision}`);
-        await person.sees('acme-1does not answer', '1 other nodedoes not answer');
+        await person.sees('Applied by 0 of 1 node.', 'acme-1does not answer');
+        assert.doesNotMatch(await person.text(), /other node/);
         assert.equal(await person.greens(), 0);
         await person.inspect('arrival-dead');
         assert.doesNotMatch(person.received, /globex/);
@@ -118,4 +122,38 @@ describe('the agents of two tenants', { timeout: 600_000 }, () => {
             [['acme-1', [WEB], 'silent']],
         );
     });
+
+    test('count for a layer that they have added when they are dead, and not for other namespaces', async () => {
+        const added = await cluster.api(`PATCH namespaces/${ADDED}`, { values: { pool: 2 } });
+        await logIn('root', `arrival?ns=${ADDED}&revision=${added.revision}`);
+        await person.sees('Applied by 0 of 1 node.', 'globex-1does not answer');
+
+        const other = await cluster.api('PATCH namespaces/prod/initech', { values: { size: 1 } });
+        await person.open(`arrival?ns=prod/initech&revision=${other.revision}`);
+        await person.sees('No running application is known to read these values.');
+        assert.doesNotMatch(await person.text(), /acme-1|globex-1|Warning/);
+    });
+
+    test('leave only a warning if one with unknown layers is dead, but then a flag may still be on', async () => {
+        const [ns, { issuer }] = ['prod/acme/shop', cluster.provider];
+        cluster.nodeOptions = {};
+        await cluster.startNode(1, 1, { issuer, audience: 'confab', authority: 'ca.pem' }, { issuer, 'client-id': 'console' });
+        const serving = cluster.processes.at(-1); // it may have read anything
+        await cluster.api(`PATCH namespaces/${ns}`, { values: { 'flags.pay': true } });
+        await cluster.startFileAgent('shop.properties', ns, '--node=shop-1');
+        serving.kill('SIGKILL');
+        await untilDead('config-1');
+        const off = await cluster.api(`PATCH namespaces/${ns}`, { values: { 'flags.pay': false } });
+
+        await logIn('alice', `arrival?ns=${ns}&revision=${off.revision}`);
+        await person.sees('Applied by 1 of 1 node.', 'Warning: it is unknown whether 1 node');
+        assert.ok((await person.greens()) > 0);
+        assert.doesNotMatch(await person.text(), /config-1|acme-1|does not answer/);
+        await person.inspect('arrival-unknown');
+
+        await person.open(`switched?ns=${ns}&name=pay&to=off&revision=${off.revision}`);
+        await person.sees('pay may still be on');
+        await person.inspect('flag-switched-unknown');
+    });
+
 });

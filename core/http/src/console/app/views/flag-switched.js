@@ -11,7 +11,7 @@ export function FlagSwitched({ at: { ns, name, to, revision, layers, first } }) 
     const page = useApi('Flags', 'flags/-', { query });
     const plan = useApi('FlagSwitch', 'flag-switches/-', { query: { ...query, to: 'off' } });
     const arrival = useApi('Uptake', 'arrival', { query: { revision, namespace: [ns] }, everyMillis: 5000 });
-    const adoption = useApi('Adoption', 'adoption', { query: { revision }, dependsOn: JSON.stringify(arrival.data?.rows) });
+    const adoption = useApi('Adoption', 'adoption', { query: { revision }, dependsOn: JSON.stringify(arrival.data) });
     /** @param {Api['Uptake']['rows']} rows */
     const unexplained = (rows) => rows.filter((row) => !isHiddenOnlyBelow(ns, row, adoption.data?.hiddenKeys ?? []));
     return all(
@@ -22,7 +22,9 @@ export function FlagSwitched({ at: { ns, name, to, revision, layers, first } }) 
             (flag?.switched ? flag.switched.toLowerCase() === to : flag?.changed?.revision === Number(revision))
                 ? loaded(plan, (plan) =>
                       loaded(arrival, ({ rows }) =>
-                          outcome(name, to === 'on' && !first ? 'on again' : to, plan, to === 'off' ? unexplained(rows) : rows),
+                          to === 'off'
+                              ? loaded(adoption, ({ vanished }) => outcome(name, to, plan, unexplained(rows), vanished))
+                              : outcome(name, to === 'on' && !first ? 'on again' : to, plan, rows),
                       ),
                   )
                 : note('warn', `${name} is not ${to}. See its rules under Flags.`),
@@ -48,9 +50,9 @@ function isHiddenOnlyBelow(ns, { application, key, tone }, hidden) {
     );
 }
 
-/** @param {string} name @param {string} to @param {Api['FlagSwitch']} plan @param {Api['Uptake']['rows']} rows */
-function outcome(name, to, { write, obstacles, warnings }, rows) {
-    const isTaken = rows.every(({ key, tone }) => tone === 'good' || (key !== '' && key !== write.key));
+/** @param {string} name @param {string} to @param {Api['FlagSwitch']} plan @param {Api['Uptake']['rows']} rows @param {string[]} vanished */
+function outcome(name, to, { write, obstacles, warnings }, rows, vanished = []) {
+    const isTaken = vanished.length === 0 && rows.every(({ key, tone }) => tone === 'good' || (key !== '' && key !== write.key));
     if (to !== 'off') {
         return isTaken ? note('good', `${name} is ${to}.`) : note('warn', `${name} is ${to}, but not in all applications below.`);
     }

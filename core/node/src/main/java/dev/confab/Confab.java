@@ -31,6 +31,7 @@ import dev.confab.internal.node.Packaging;
 import dev.confab.internal.recovery.Recoverer;
 import dev.confab.internal.recovery.Restorer;
 import dev.confab.internal.replica.Bundle;
+import dev.confab.internal.replica.LayeredViews;
 import dev.confab.internal.source.FileSourceAccess;
 import dev.confab.internal.state.ScheduleIndex;
 import dev.confab.internal.state.State;
@@ -224,7 +225,11 @@ public final class Confab implements AutoCloseable {
         FrontEnds frontEnds = FrontEnds.load();
         try {
             frontEnds.listen(options.statusPage(), options.httpApi());
-            return new Confab(options, startNode.apply(options.node()), frontEnds);
+            Node node = startNode.apply(options.node());
+            if (options.httpApi() != null) { // its callers may read anything
+                node.reads().views().noteOpened(LayeredViews.ANY_LAYERS);
+            }
+            return new Confab(options, node, frontEnds);
         } catch (RuntimeException | Error e) {
             frontEnds.close();
             throw e;
@@ -481,7 +486,7 @@ public final class Confab implements AutoCloseable {
 
     /**
      * Waits until a share of the living nodes has applied a revision: their settings and Spring beans show it, and their listeners have
-     * returned. Nodes that are {@linkplain #vanishedNodes cut off} do not count. It also waits for that share of the {@linkplain
+     * returned. Nodes that are {@linkplain #vanishedNodes cut off} do not count, nor does one that fails meanwhile and read no changed layer. It also waits for that share of the {@linkplain
      * Adoption#clients clients} whose layers the revision touches, but five seconds at most for one that does not report it.
      *
      * @param share more than 0, at most 1

@@ -84,6 +84,7 @@ public final class ConfigMap extends ConfigView {
 
     static ConfigMap of(WriteContext context, String name) {
         requireNamespace(name);
+        context.instance().reads().views().noteOpened(List.of(name));
         return new ConfigMap(name, context, null);
     }
 

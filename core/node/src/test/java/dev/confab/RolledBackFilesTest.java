@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.parallel.ExecutionMode.CONCURRENT;
 
 import dev.confab.fixtures.FreePorts;
 import dev.confab.fixtures.WideAreaNetwork;
+import dev.confab.internal.node.NodeAccess;
+import dev.confab.internal.node.Surveys;
 import dev.confab.model.ImportMode;
 import dev.confab.source.FileSource;
 import dev.confab.source.FileSourceOptions;
@@ -81,6 +83,28 @@ final class RolledBackFilesTest {
         awaitProblem(pod("eu-3", 1), "no node saw eu-2 close");
 
         assertThat(node(SERVER).map("orders").get("n")).contains("2");
+    }
+
+    @Test
+    @Execution(CONCURRENT)
+    void shouldNotWaitForACutOffNodeWithoutThatSource() throws IOException {
+        publishTwoReleases();
+        String address = FreePorts.address();
+        start("us-1", ConfabOptions.builder().listen(address).advertise(network.relay("us-1", address)));
+        Surveys surveys = NodeAccess.CONFAB.get().node(node(SERVER)).surveys();
+        await().atMost(PATIENCE)
+                .until(() -> !surveys.reportedLayers(List.of("us-1")).join().isEmpty());
+        network.cut("us", "eu");
+        await().atMost(PATIENCE).until(() -> node(SERVER).vanishedNodes().contains("us-1"));
+        close("eu-2");
+
+        Confab cutOff = Objects.requireNonNull(nodes.remove("us-1")); // a new pod would wait for it
+        try (cutOff) {
+            awaitPublished(pod("eu-3", 1));
+        }
+
+        await().atMost(PATIENCE)
+                .until(() -> node(SERVER).map("orders").get("n", "").equals("1"));
     }
 
     private void publishTwoReleases() throws IOException {

@@ -5,6 +5,7 @@ import dev.confab.internal.api.message.NodeMessages.AdoptionView;
 import dev.confab.internal.api.message.NodeMessages.ClientAdoptionView;
 import dev.confab.internal.api.message.NodeMessages.HiddenKeysView;
 import dev.confab.internal.local.BeanContainer.PendingRestart;
+import dev.confab.internal.usage.AdoptionSurvey;
 import dev.confab.internal.usage.Answers;
 import dev.confab.internal.usage.Application;
 import dev.confab.internal.usage.KnownClient;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -65,6 +67,7 @@ final class AdoptionOperation {
                 .toList());
         vanished.addAll(call.confab().vanishedNodes());
         names(nodes).forEach(vanished::remove);
+        call.node().surveys().nonReaders(vanished, touched(call)).join().forEach(vanished::remove);
         Map<String, Set<String>> changed = HiddenKeyViews.changedKeys(call, Set.copyOf(revisions(call)));
         HiddenKeysView hidden = HiddenKeyViews.of(call, changed);
         List<PendingRestarts.Key> restarts = pending.stream().map(texts::shown).toList();
@@ -86,6 +89,11 @@ final class AdoptionOperation {
                 Optional.of(ClientOperations.omittingRestarts(running.clients(), changed.keySet()))
                         .filter(all -> !all.isEmpty()),
                 view(clients, restarts));
+    }
+
+    /** Whether one of the revisions changed a layer. */
+    static Predicate<String> touched(Call call) {
+        return AdoptionSurvey.touchedBy(call.node().replica(), revisions(call));
     }
 
     /** The names of the nodes and clients that reject it. */

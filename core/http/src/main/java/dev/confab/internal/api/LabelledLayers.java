@@ -13,18 +13,18 @@ final class LabelledLayers {
 
     private LabelledLayers() {}
 
-    /** Returns the layers by node, the highest first. A node without that label, or whose namespace never had a key, is left out. */
-    static Map<String, List<String>> of(Call call, Collection<String> nodes) {
+    /** Returns one list for each node, the highest layer first. A node without that label, or whose namespace never had a key, is left out. */
+    static Map<String, List<List<String>>> of(Call call, Collection<String> nodes) {
         Set<String> wanted = Set.copyOf(nodes);
         Map<String, String> namesByDigest = new HashMap<>();
         if (!wanted.isEmpty()) {
             call.state().namespaceNames().forEach(name -> namesByDigest.put(NamespaceLabel.digest(name), name));
         }
-        Map<String, List<String>> layers = new HashMap<>();
+        Map<String, List<List<String>>> layers = new HashMap<>();
         call.confab().peers().stream()
                 .filter(peer -> wanted.contains(peer.node()))
                 .forEach(peer -> NamespaceLabel.in(peer.labels(), namesByDigest)
-                        .ifPresent(namespace -> layers.put(peer.node(), LayerList.usual(namespace))));
+                        .ifPresent(namespace -> layers.put(peer.node(), List.of(LayerList.usual(namespace)))));
         return layers;
     }
 }

@@ -30,7 +30,8 @@ final class NamespaceReaders {
     private final Set<String> layersOfUnknownNodes;
     private final Map<String, KnownClient> clients = new HashMap<>();
     private final Map<String, List<List<String>>> listsByNode;
-    private final Map<String, List<String>> layersOfSilentNodes;
+    private final Map<String, List<List<String>>> layersOfSilentNodes;
+    private final Map<String, List<List<String>>> reported;
     private final Map<String, Set<String>> layersByName = new HashMap<>();
     private final boolean isComplete;
 
@@ -63,7 +64,9 @@ final class NamespaceReaders {
         Set<String> silent = new HashSet<>(answers.missing(Answers.Gap.SILENT));
         silent.addAll(call.confab().vanishedNodes());
         silent.removeAll(nodes);
+        this.reported = call.node().surveys().reportedLayers(silent).join();
         this.layersOfSilentNodes = LabelledLayers.of(call, silent);
+        layersOfSilentNodes.putAll(reported);
     }
 
     boolean includes(KnownClient client) {
@@ -85,6 +88,11 @@ final class NamespaceReaders {
                                 .map(Map.Entry::getKey))
                 .sorted()
                 .toList();
+    }
+
+    /** The silent nodes whose layers are all known. */
+    Set<String> reportedNodes() {
+        return reported.keySet();
     }
 
     /** False if a node has not named its layers. */
@@ -151,11 +159,9 @@ final class NamespaceReaders {
         if (client != null) {
             return List.of(client.layers());
         }
-        List<String> labelled = layersOfSilentNodes.get(name);
-        return (labelled != null ? List.of(labelled) : listsByNode.getOrDefault(name, List.of()))
-                .stream()
-                        .filter(list -> list.contains(namespace) && isVisible(list))
-                        .toList();
+        return layersOfSilentNodes.getOrDefault(name, listsByNode.getOrDefault(name, List.of())).stream()
+                .filter(list -> list.contains(namespace) && isVisible(list))
+                .toList();
     }
 
     /** Any tenant's node may read a shared layer by itself, so an exact read shows no such list. */

@@ -262,6 +262,7 @@ final class NamespaceUptake {
         }
         List<String> silent = readers.silent();
         silent.forEach(unchecked::remove);
+        unchecked.removeAll(readers.reportedNodes());
         List<String> named = unchecked.stream()
                 .filter(name -> readers.includes(name) || (readsAll && !Application.isClient(name)))
                 .toList();

@@ -1,10 +1,12 @@
 package dev.confab.internal.api;
 
+import dev.confab.access.Grant;
 import dev.confab.internal.api.message.NodeMessages.AdoptionView;
 import dev.confab.internal.usage.KnownClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -13,7 +15,8 @@ final class RevisionReaders {
 
     private final Call call;
     private final Map<String, List<List<String>>> listsByNode;
-    private final Map<String, List<String>> layersOfSilentNodes;
+    private final Map<String, List<List<String>>> layersOfSilentNodes;
+    private final Predicate<String> isTouched;
     private final Set<String> silentClients;
 
     /** Asks the nodes, and waits for them. Without a namespace that the caller may read, all nodes count as readers. */
@@ -30,6 +33,9 @@ final class RevisionReaders {
                         adoption.silent().stream(), adoption.vanished().orElse(List.of()).stream())
                 .toList();
         this.layersOfSilentNodes = LabelledLayers.of(call, silentNodes);
+        layersOfSilentNodes.putAll(
+                call.node().surveys().reportedLayers(silentNodes).join());
+        this.isTouched = AdoptionOperation.touched(call);
         this.silentClients = adoption.clients().isEmpty()
                 ? Set.of()
                 : call.node().surveys().clients().join().all().stream()
@@ -49,9 +55,17 @@ final class RevisionReaders {
         return silentClients.contains(name);
     }
 
-    /** Whether that silent node is known to be another tenant's. It still counts, since it may have added one of the layers. */
-    boolean isOfAnotherTenant(String silent) {
-        List<String> layers = layersOfSilentNodes.get(silent);
-        return layers != null && !call.maySeeClientWith(layers);
+    /** Whether that silent node is known to have read a changed layer. */
+    boolean hasRead(String silent) {
+        return listsOf(silent).flatMap(List::stream).anyMatch(isTouched);
+    }
+
+    /** Whether the caller may learn the name of that silent node. One with unknown layers may be any tenant's. */
+    boolean maySee(String silent) {
+        return call.mayRead(Grant.EVERYTHING) || listsOf(silent).anyMatch(call::maySeeClientWith);
+    }
+
+    private Stream<List<String>> listsOf(String silent) {
+        return layersOfSilentNodes.getOrDefault(silent, List.of()).stream();
     }
 }

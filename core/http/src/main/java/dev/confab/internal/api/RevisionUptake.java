@@ -9,6 +9,7 @@ import dev.confab.internal.api.message.UptakeView.Row;
 import dev.confab.internal.api.message.UptakeView.Tone;
 import dev.confab.internal.api.message.UptakeView.Verdict;
 import dev.confab.internal.state.rollout.RestartMark;
+import dev.confab.internal.text.NameList;
 import dev.confab.internal.usage.Application;
 import dev.confab.rollout.PendingRestarts;
 import java.util.ArrayList;
@@ -16,7 +17,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Decides what became of a write in each application. */
 final class RevisionUptake {
@@ -31,11 +31,21 @@ final class RevisionUptake {
         List<String> applied = all.applied().stream()
                 .filter(name -> readers.includes(name) && !readers.isSilentClient(name))
                 .toList();
+        List<String> unknown = new ArrayList<>();
+        List<String> silent = new ArrayList<>(all.silent());
+        all.vanished().orElse(List.of()).forEach(name -> (readers.hasRead(name) ? silent : unknown).add(name));
         List<Row> rows = faultRows(all, namespaces);
-        rows.addAll(silentRows(all, readers));
+        rows.addAll(silentRows(all, silent, readers));
         rows.addAll(appliedRows(all, applied));
         call.reserveEntries(rows.size());
-        return new UptakeView(notes(adoption, summary(adoption, applied)), rows);
+        List<Note> notes = notes(adoption, summary(adoption, applied, silent));
+        if (!unknown.isEmpty()) {
+            String who =
+                    unknown.stream().allMatch(readers::maySee) ? NameList.of(unknown) : counted(unknown.size(), "node");
+            notes.add(Tone.WARN.note(
+                    "Warning: it is unknown whether " + who + ", which stopped answering, read these values."));
+        }
+        return new UptakeView(notes, rows);
     }
 
     /** The worst first. */
@@ -51,12 +61,11 @@ final class RevisionUptake {
         return rows;
     }
 
-    private static List<Row> silentRows(AdoptionView all, RevisionReaders readers) {
+    private static List<Row> silentRows(AdoptionView all, List<String> silent, RevisionReaders readers) {
         List<Row> rows = new ArrayList<>();
         int unnamed = 0;
-        for (String name : Stream.concat(all.silent().stream(), all.vanished().orElse(List.of()).stream())
-                .toList()) {
-            if (readers.isOfAnotherTenant(name)) {
+        for (String name : silent) {
+            if (!Application.isClient(name) && !readers.maySee(name)) {
                 unnamed++;
             } else {
                 rows.add(Verdict.SILENT.row(name, "It may be running without the change."));
@@ -66,7 +75,8 @@ final class RevisionUptake {
                 .filter(readers::isSilentClient)
                 .forEach(name -> rows.add(Verdict.SILENT.row(name, "It had applied the change before.")));
         if (unnamed > 0) {
-            rows.add(Verdict.SILENT.row(counted(unnamed, "other node"), "Of a namespace that you may not read."));
+            rows.add(Verdict.SILENT.row(
+                    counted(unnamed, "other node"), "Of a namespace that is unknown, or that you may not read."));
         }
         return rows;
     }
@@ -99,8 +109,8 @@ final class RevisionUptake {
         return notes;
     }
 
-    /** @param applied the listed nodes and clients that have applied it */
-    private static Note summary(AdoptionView adoption, List<String> applied) {
+    /** Takes the listed nodes and clients that have applied it, and the silent ones that count. */
+    private static Note summary(AdoptionView adoption, List<String> applied, List<String> silent) {
         int appliedClients =
                 (int) applied.stream().filter(Application::isClient).count();
         int appliedNodes = applied.size() - appliedClients;
@@ -108,8 +118,9 @@ final class RevisionUptake {
         int nodes = appliedNodes
                 + adoption.rejecting().size()
                 + adoption.pending().size()
-                + adoption.silent().size()
-                + adoption.vanished().orElse(List.of()).size();
+                + (int) silent.stream()
+                        .filter(name -> !Application.isClient(name))
+                        .count();
         if (nodes + clients == 0) {
             return Tone.INFO.note("No running application is known to read these values.");
         }

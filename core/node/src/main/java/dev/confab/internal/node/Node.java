@@ -200,6 +200,7 @@ public final class Node extends Instance {
                 agreement.stepDownNotice,
                 rollouts,
                 new RolloutDriver(context, agreement.protocol, applications, random, System::nanoTime),
+                surveys.reported,
                 network.survey,
                 warmUp,
                 writing.sender);

@@ -10,9 +10,14 @@ import dev.confab.internal.gossip.membership.Member;
 import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
+import dev.confab.internal.replica.LayeredViews;
 import dev.confab.internal.source.FilePublisher;
+import dev.confab.internal.usage.ReportedLayers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -20,16 +25,24 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class SourceSurvey {
 
     private static final String SUBJECT = "node.source";
+
+    /** With this before it, a source's name is reported like a layer. No namespace has a colon. */
+    private static final String SOURCE = "source:";
+
     private static final int TEXT_BYTES_MAX = 4_096;
 
     private final NodeContext context;
     private final Survey survey;
+    private final LayeredViews views;
+    private final ReportedLayers reported;
     private final List<FilePublisher> own = new CopyOnWriteArrayList<>();
 
     /** Each node says what it knows about nodes that have left or died, since the asker is new and has missed some. The doubt is empty if it has none. */
-    private record Answer(String doubt, boolean sawPublisherClose) {}
+    private record Answer(String doubt, boolean sawPublisherClose, List<String> dead) {}
 
-    SourceSurvey(NodeContext context, Survey survey) {
+    SourceSurvey(NodeContext context, Survey survey, LayeredViews views, ReportedLayers reported) {
+        this.views = views;
+        this.reported = reported;
         this.context = context;
         this.survey = survey;
         survey.answer(SUBJECT, in -> CompletableFuture.completedFuture(answer(text(in), text(in), text(in))));
@@ -38,6 +51,7 @@ public final class SourceSurvey {
     public void add(FilePublisher source) {
         own.removeIf(FilePublisher::isClosed);
         own.add(source);
+        views.noteOpened(List.of(SOURCE + source.status().source()));
     }
 
     /** Returns a future of why it is not certain that they have; empty if it is. */
@@ -48,29 +62,49 @@ public final class SourceSurvey {
                 .thenComposeAsync(
                         nodes -> survey.ask(nodes, query.twice(), SourceSurvey::decode),
                         context.threads().loop())
-                .thenApply(replies -> doubt(replies, publisher));
+                .thenComposeAsync(
+                        replies -> {
+                            Set<String> dead = new TreeSet<>();
+                            replies.byName().values().forEach(answer -> dead.addAll(answer.dead()));
+                            return reported.nonReaders(dead, (SOURCE + source)::equals)
+                                    .thenApply(unrelated -> {
+                                        unrelated.forEach(dead::remove);
+                                        return dead.stream()
+                                                .map(
+                                                        name -> name
+                                                                + " stopped answering without closing, and may have the later files")
+                                                .findFirst()
+                                                .or(() -> doubt(replies, publisher));
+                                    });
+                        },
+                        context.threads().loop());
     }
 
     private byte[] answer(String source, String content, String publisher) {
         String self = context.options().node().name();
         String doubt = "";
+        List<String> dead = new ArrayList<>();
         boolean sawClose = self.equals(publisher);
         for (MemberView row : context.gossip().members().values()) {
             Member member = row.member();
             sawClose |= member.state() == MemberState.LEFT && member.id().name().equals(publisher);
             if (member.state() == MemberState.DEAD && member.nodeMetadata().isApplication()) {
-                doubt = member.id().name() + " stopped answering without closing, and may have the later files";
+                dead.add(member.id().name());
             }
         }
         if (own.stream().anyMatch(each -> each.mayHaveOtherThan(source, content))) {
             doubt = self + " may still have the later files";
         }
-        return WireWriter.create().writeString(doubt).writeBoolean(sawClose).toBytes();
+        return WireWriter.create()
+                .writeString(doubt)
+                .writeBoolean(sawClose)
+                .writeList(dead, WireWriter::writeString)
+                .toBytes();
     }
 
     private static Answer decode(PeerId node, byte[] answer) {
         WireReader in = WireReader.of(answer);
-        return new Answer(text(in), in.readBoolean());
+        return new Answer(text(in), in.readBoolean(), in.readList(in.remaining(), () -> text(in)));
     }
 
     private static Optional<String> doubt(Replies<Answer> replies, String publisher) {

@@ -17,6 +17,8 @@ final class SubjectRules {
             case "clients.reports",
                     "gossip.voters",
                     "keys.hidden",
+                    "layers.report",
+                    "layers.reported",
                     "namespace.layers",
                     "namespace.usage",
                     "node.copy",

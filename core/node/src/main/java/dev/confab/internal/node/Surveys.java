@@ -27,6 +27,7 @@ import dev.confab.internal.usage.LayerSurvey;
 import dev.confab.internal.usage.NodeLayerSurvey;
 import dev.confab.internal.usage.RecentPolls;
 import dev.confab.internal.usage.Rejections;
+import dev.confab.internal.usage.ReportedLayers;
 import dev.confab.internal.usage.RestartSurvey;
 import dev.confab.internal.usage.UsageSurvey;
 import dev.confab.replica.BoundExceededException;
@@ -59,6 +60,7 @@ public final class Surveys {
     private final Executor checks;
     private final NodeRollouts rollouts;
     private final Applications applications;
+    final ReportedLayers reported;
     private final AdoptionSurvey adoption;
     private final UsageSurvey usage;
     private final LayerSurvey layers;
@@ -87,7 +89,8 @@ public final class Surveys {
         this.checks = context.threads().checks();
         this.rollouts = rollouts;
         this.applications = applications;
-        this.adoption = new AdoptionSurvey(context, reads, applications, rollouts::hasTold);
+        this.reported = new ReportedLayers(context, reads.views(), survey);
+        this.adoption = new AdoptionSurvey(context, reads, applications, reported, rollouts::hasTold);
         this.usage = new UsageSurvey(context, reads, applications);
         this.layers = new LayerSurvey(reads, applications);
         this.nodeLayers = new NodeLayerSurvey(context, reads, survey);
@@ -98,7 +101,7 @@ public final class Surveys {
         this.setup = setup;
         this.copies = new CopySurvey(context, survey);
         this.pacing = new PacingSurvey(context, survey, System::nanoTime);
-        this.sources = new SourceSurvey(context, survey);
+        this.sources = new SourceSurvey(context, survey, reads.views(), reported);
         this.recentReports = new RecentReports(onReport -> onLoop(() -> health.askReports(onReport)), System::nanoTime);
         this.recentClients = new RecentClients(
                 () -> restarts(client -> true).thenApply(answers -> ClientCount.of(answers.clients())),
@@ -124,6 +127,16 @@ public final class Surveys {
     public CompletableFuture<Map<String, List<List<String>>>> layersOf(
             Set<String> nodes, Collection<String> namespaces) {
         return onLoop(() -> nodeLayers.ask(nodes, namespaces));
+    }
+
+    /** See {@link ReportedLayers#ask}. */
+    public CompletableFuture<Map<String, List<List<String>>>> reportedLayers(Collection<String> nodes) {
+        return onLoop(() -> reported.ask(nodes));
+    }
+
+    /** See {@link ReportedLayers#nonReaders}. */
+    public CompletableFuture<List<String>> nonReaders(Collection<String> nodes, Predicate<String> isLayer) {
+        return onLoop(() -> reported.nonReaders(nodes, isLayer));
     }
 
     public CompletableFuture<PendingRestarts> pendingRestarts() {

@@ -32,6 +32,11 @@ public final class LayeredViews implements ReplicaObserver {
     /** How many views that nobody follows are kept up to date; the values of one beyond these are made when it is read. */
     public static final int VIEWS_MAX = 1_000;
 
+    /** Among the {@linkplain #opened opened} lists, says that they are incomplete. */
+    public static final List<String> ANY_LAYERS = List.of("*");
+
+    private static final int OPENED_MAX = 100;
+
     /** How many that are followed are passed over to find one that can rest. */
     private static final int ASKED_MAX = 32;
 
@@ -43,6 +48,8 @@ public final class LayeredViews implements ReplicaObserver {
     private final Set<ViewReference> currentOldestFirst = new LinkedHashSet<>(); // guarded by the lock
     private volatile List<ViewReference> current = List.of(); // a copy of those, for the node loop
     private final ReferenceQueue<LayeredView> gone = new ReferenceQueue<>();
+    private final Set<List<String>> opened = ConcurrentHashMap.newKeySet();
+    private volatile Runnable onOpened = () -> {};
 
     /** A view that somebody may refer to. */
     private static final class ViewReference extends WeakReference<LayeredView> {
@@ -103,6 +110,7 @@ public final class LayeredViews implements ReplicaObserver {
     public LayeredView of(Layers layers) {
         LayeredView view = find(layers);
         if (view == null) {
+            noteOpened(layers.namespaces());
             synchronized (lock) {
                 forgetGone();
                 view = find(layers);
@@ -117,6 +125,23 @@ public final class LayeredViews implements ReplicaObserver {
             view.present();
         }
         return view;
+    }
+
+    /** Adds to {@link #opened}, for readers that need no view. */
+    public void noteOpened(List<String> layers) {
+        if (!opened.contains(layers) && opened.add(opened.size() < OPENED_MAX ? layers : ANY_LAYERS)) {
+            onOpened.run();
+        }
+    }
+
+    /** The lists of layers that were opened since the start, also those that nobody refers to any more. */
+    public List<List<String>> opened() {
+        return List.copyOf(opened);
+    }
+
+    /** Sets what runs when {@link #opened} has grown. It must not block. */
+    public void onOpened(Runnable action) {
+        onOpened = action;
     }
 
     private @Nullable LayeredView find(Layers layers) {

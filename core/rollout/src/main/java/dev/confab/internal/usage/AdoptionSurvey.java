@@ -11,7 +11,10 @@ import dev.confab.internal.gossip.membership.MemberView;
 import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.local.ReadPath;
+import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Change;
+import dev.confab.internal.state.State;
+import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Timeline;
 import dev.confab.rollout.Adoption;
 import java.time.Duration;
@@ -41,9 +44,16 @@ public final class AdoptionSurvey {
     private final ReadPath reads;
     private final MarkedSurvey survey;
     private final Applications applications;
+    private final ReportedLayers reported;
 
     /** Also answers other nodes. The predicate says, on the loop, whether settings and listeners have all up to a revision. */
-    public AdoptionSurvey(NodeContext context, ReadPath reads, Applications applications, LongPredicate hasTold) {
+    public AdoptionSurvey(
+            NodeContext context,
+            ReadPath reads,
+            Applications applications,
+            ReportedLayers reported,
+            LongPredicate hasTold) {
+        this.reported = reported;
         this.context = context;
         this.reads = reads;
         this.survey = applications.nodes();
@@ -76,6 +86,22 @@ public final class AdoptionSurvey {
         return RejectedRevision.find(reads, revision, changes)
                 .map(RejectedRevision::reason)
                 .orElse("");
+    }
+
+    /** Whether one of those revisions changed a layer. Without the commit, any later change counts too. Thread-safe. */
+    public static Predicate<String> touchedBy(Replica replica, List<Long> revisions) {
+        State state = replica.state();
+        Predicate<String> isChanged = namespace -> false;
+        for (long revision : revisions) {
+            Set<String> changed = new HashSet<>();
+            replica.commit(revision)
+                    .ifPresent(recent -> recent.commit().changes().forEach(one -> changed.add(one.namespace())));
+            isChanged = isChanged.or(name -> changed.isEmpty()
+                    ? state.revision() < revision || state.namespace(name).revision() >= revision
+                    : changed.contains(name));
+        }
+        Predicate<String> result = isChanged;
+        return layer -> result.test(layer) || result.test(SystemNamespaces.order(layer));
     }
 
     /** See {@code Confab.awaitApplied}. Leaves out the clients that are not wanted. */
@@ -132,7 +158,10 @@ public final class AdoptionSurvey {
             survey.ask(nodes, query, (node, answer) -> awaited.contains(node) && onAnswer(node, answer))
                     .thenCompose(replies -> {
                         pending.retainAll(replies.byNode().keySet());
-                        awaited.removeIf(this::hasLeft);
+                        awaited.removeIf(node -> stateOf(node) == MemberState.LEFT);
+                        return dropFailedNonReaders();
+                    })
+                    .thenCompose(dropped -> {
                         boolean areNodesSettled = isReached() || awaited.isEmpty();
                         return askClients(pause.equals(PAUSE_MIN))
                                 .thenApply(areSettled -> areSettled && areNodesSettled);
@@ -189,9 +218,20 @@ public final class AdoptionSurvey {
             return !new Timeline(context.replica().state()).locate(seen).isInHistory();
         }
 
-        private boolean hasLeft(PeerId node) {
+        private MemberState stateOf(PeerId node) {
             MemberView view = context.gossip().members().get(node);
-            return view != null && view.member().state() == MemberState.LEFT;
+            return view == null ? MemberState.DEAD : view.member().state();
+        }
+
+        /** A node that is merely slow stays awaited, since it may be about to open one of the layers. */
+        private CompletableFuture<Void> dropFailedNonReaders() {
+            List<String> failed = awaited(false).stream()
+                    .filter(node -> stateOf(PeerId.of(node)) != MemberState.ALIVE)
+                    .toList();
+            return failed.isEmpty()
+                    ? CompletableFuture.completedFuture(null)
+                    : reported.nonReaders(failed, touchedBy(context.replica(), List.of(revision)))
+                            .thenAccept(names -> awaited.removeIf(node -> names.contains(node.name())));
         }
 
         private boolean isReached() {

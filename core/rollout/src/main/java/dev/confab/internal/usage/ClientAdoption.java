@@ -4,7 +4,6 @@ import dev.confab.internal.replica.Replica;
 import dev.confab.internal.state.Change;
 import dev.confab.internal.state.KeyGroups;
 import dev.confab.internal.state.State;
-import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.Timeline;
 import dev.confab.model.Token;
 import dev.confab.rollout.Adoption;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Which of the clients whose layers a revision touches have applied it. A client that reports that it works on the revision, or has another history, is pending.
@@ -43,8 +43,11 @@ final class ClientAdoption {
         if (!found.all().isEmpty()) {
             replica.commit(revision)
                     .ifPresent(recent -> recent.commit().changes().forEach(this::addChange));
+            Predicate<String> isTouched = AdoptionSurvey.touchedBy(replica, List.of(revision));
+            found.all().stream()
+                    .filter(client -> client.layers().stream().anyMatch(isTouched))
+                    .forEach(this::add);
         }
-        found.all().stream().filter(this::isTouched).forEach(this::add);
         found.silentNodes().forEach(node -> silent.add("the clients of " + node));
         expected += found.silentNodes().size();
     }
@@ -53,17 +56,6 @@ final class ClientAdoption {
         changedKeys
                 .computeIfAbsent(change.namespace(), first -> new HashSet<>())
                 .add(KeyGroups.uniform(change.key()));
-    }
-
-    private boolean isTouched(KnownClient client) {
-        return client.layers().stream().anyMatch(layer -> isTouched(layer) || isTouched(SystemNamespaces.order(layer)));
-    }
-
-    /** Without the commit, any later change counts too: it brings the client past that revision. */
-    private boolean isTouched(String namespace) {
-        return changedKeys.isEmpty()
-                ? state.revision() < revision || state.namespace(namespace).revision() >= revision
-                : changedKeys.containsKey(namespace);
     }
 
     private void add(KnownClient client) {

@@ -56,13 +56,13 @@ public final class NodeLayerSurvey {
                 .thenApply(Replies::byName);
     }
 
-    private static List<List<String>> readLists(WireReader reader) {
+    static List<List<String>> readLists(WireReader reader) {
         return reader.readList(LISTS_MAX, () -> readNames(reader)).stream()
                 .filter(layers -> !layers.isEmpty())
                 .toList();
     }
 
-    private static List<String> readNames(WireReader reader) {
+    static List<String> readNames(WireReader reader) {
         return reader.readList(reader.remaining(), () -> reader.readString(reader.remaining()));
     }
 }
