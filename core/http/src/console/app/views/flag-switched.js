@@ -58,7 +58,7 @@ function outcome(name, to, { write, obstacles, warnings }, rows, vanished = []) 
     }
     return [
         obstacles.map((why) => note('bad', `${name} may still be on: ${forConsole(why)}`)),
-        !isTaken && note('bad', `${name} may still be on: not all applications below have taken the change.`),
+        !isTaken && note('bad', `${name} may still be on: not all applications are known to have taken the change.`),
         isTaken && obstacles.length === 0 && note('good', `${name} is off.`),
         warnings.map((text) => note('warn', `Warning: ${forConsole(text)}`)),
     ];

@@ -146,8 +146,9 @@ public final class ReportedLayers implements Steppable {
     public CompletableFuture<List<String>> nonReaders(Collection<String> nodes, Predicate<String> isLayer) {
         return ask(nodes)
                 .thenApply(found -> found.keySet().stream()
-                        .filter(node ->
-                                found.get(node).stream().flatMap(List::stream).noneMatch(isLayer))
+                        .filter(node -> found.getOrDefault(node, List.of()).stream()
+                                .flatMap(List::stream)
+                                .noneMatch(isLayer))
                         .toList());
     }
 }
