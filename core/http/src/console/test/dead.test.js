@@ -155,5 +155,4 @@ describe('the agents of two tenants', { timeout: 600_000 }, () => {
         await person.sees('pay may still be on');
         await person.inspect('flag-switched-unknown');
     });
-
 });

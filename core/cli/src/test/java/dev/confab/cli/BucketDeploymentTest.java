@@ -8,6 +8,7 @@ import dev.confab.fixtures.FreePorts;
 import dev.confab.testing.Minio;
 import dev.confab.testing.TestS3;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +74,17 @@ final class BucketDeploymentTest {
     void shouldNameAVanishedNodeAndFailTheCheckOnlyIfAsked() throws IOException {
         startAlone();
         awaitOutput("committed", "put", "app", "key", "v");
-        Process follower = start("--seeds", address, "--listen", FreePorts.address());
+        // It serves the API, so it may read any flag.
+        String token = "ci=" + Files.writeString(home.resolve("token"), "t".repeat(32)) + ",READ,app";
+        Process follower = start(
+                "--seeds",
+                address,
+                "--listen",
+                FreePorts.address(),
+                "--http-api",
+                FreePorts.address(),
+                "--http-api-token",
+                token);
         awaitOutput("pod-1", "status");
         await().atMost(PATIENCE).until(() -> run("status", "--fail-on-vanished").exitCode() == 0);
 
