@@ -1,6 +1,7 @@
 // The changes that the user has not saved yet. They outlast a reload and a new login.
 import { Shared } from './preact.js';
-import { isInList, replacedList } from './lists.js';
+import { isInList, itemsOf, replacedList } from './lists.js';
+import { areEqual, haveSameOrder, keepsTheirs } from './merge.js';
 import { storageKey } from './session.js';
 
 /**
@@ -12,8 +13,17 @@ import { storageKey } from './session.js';
  * @property {string} [mask] shown in the place of a secret that the user has not seen
  * @property {string[]} [order] all keys of an edited text; such a change has the empty key
  * @property {boolean} [moves] whether that order moves keys that exist
- * @property {Record<string, string>} [undoes] by key, who has made a change after the user began that this one, or its list, overwrites
+ * @property {Record<string, string>} [undoes] by key, who has made a change after the user began that this one overwrites
+ * @property {Collision} [collision] on an order, or on the first change of a list
  * @property {boolean} [isUnmerged] whether a list or an order could not be merged, since the history lacks its base
+ */
+
+/**
+ * @typedef {object} Collision the draft has the user's version until they take the other
+ * @property {({authors: string[]} & import('./merge.js').Versions)[]} causes one for each comparison that found any, with a list's items then
+ * @property {Change[]} theirs the list or order with their version of what collides
+ * @property {boolean} [isStored] whether that has no change of the user left
+ * @property {boolean} [isKept] whether the user has chosen their own version
  */
 
 /** @type {Shared<Change[]>} */
@@ -53,7 +63,8 @@ export function addToDraft({ namespace, base, seen = [] }, changes) {
         const origin = begun.get(unit[0].key) ?? (replacedList(unit[0]) ? seen.find(replacedBy(unit)) : undefined);
         return unit.map((change) => {
             const { undoes, isUnmerged } = earlier.get(change.key) ?? {};
-            return { ...change, namespace, base: origin?.base ?? base, undoes, isUnmerged };
+            const { collision } = begun.get(change.key) ?? earlier.get(change.key) ?? {};
+            return { ...change, namespace, base: origin?.base ?? base, undoes, isUnmerged, collision };
         });
     });
     setDraft([...draft.value.filter((old) => !replaced.has(old)), ...added]);
@@ -67,6 +78,25 @@ export function replacedBy(changes) {
     const keys = new Set(changes.map(({ key }) => key));
     const lists = changes.flatMap((change) => replacedList(change) ?? []);
     return (/** @type {{key: string}} */ { key }) => keys.has(key) || lists.some((list) => isInList(list, key));
+}
+
+/** Returns each item as a text, which is equal only for equal items. @param {string} list @param {{key: string, value: string | null}[]} values */
+export const itemTexts = (list, values) =>
+    itemsOf(
+        list,
+        values.filter(({ value }) => value !== null),
+    ).map((fields) => JSON.stringify([fields[0].index < 0, fields.map(({ rest, value }) => [rest, value]).sort()]));
+
+/** Returns the changes of others that a list or an order undoes, as the user has edited it by now. @param {Change[]} unit */
+export function undoneBy(unit) {
+    const [{ order, collision }] = unit;
+    const list = replacedList(unit[0]) ?? '';
+    if (!collision || order) {
+        return collision && order && !haveSameOrder(order, collision.theirs[0].order ?? []) ? collision.causes : [];
+    }
+    const mine = itemTexts(list, unit);
+    const causes = areEqual(mine, itemTexts(list, collision.theirs)) ? [] : collision.causes;
+    return causes.filter((cause) => areEqual(mine, cause.mine) || !keepsTheirs({ ...cause, mine }));
 }
 
 /** @param {string} namespace */

@@ -1,116 +1,126 @@
-// Three-way merges of a list and of an order: `mine` and `theirs` were both made from `base`. My changes are always in the result,
-// and theirs are too unless it `collides`. A list is merged as its items, each by its fields, and their order.
-// A diff3 library does not fit: it takes a move for a removal and an insertion, so an item that both have moved comes twice.
-import { contentOf, matchItems } from './matching.js';
+// Three-way merges of a list and of an order: `mine` and `theirs` were both made from `base`.
+// Items have no ids, so an item is its whole content: nothing is merged inside one, and a changed one is never matched by likeness.
 
-/** Beyond this a merge gives up, since it blocks the page. */
-const REORDERED_KEYS_MAX = 5000;
+/** @typedef {{base: string[], mine: string[], theirs: string[]}} Versions */
 
-/** @typedef {import('./matching.js').Item} Item */
+/** @typedef {{from: number, to: number, items: string[]}} Edit replaces that range of the base, which is empty for an insertion */
 
-/** @typedef {{item: Item, isGuess: boolean, isMoved: boolean, isTouched: boolean}} Version what one side has made of an item */
-
-/** @param {Item[]} items @param {Item[]} others */
-const areEqual = (items, others) => String(items.map(contentOf)) === String(others.map(contentOf));
-
-/** @param {Item[]} base @param {Item[]} mine @param {Item[]} theirs @returns {{items: Item[], collides: boolean}} */
-export function mergeItems(base, mine, theirs) {
-    if (areEqual(base, theirs) || areEqual(mine, theirs)) {
-        return { items: mine, collides: false };
-    } else if (areEqual(base, mine)) {
-        return { items: theirs, collides: false };
-    }
-    const [own, other] = [versionsOf(base, mine), versionsOf(base, theirs)];
-    // A list that one side has made or removed whole has no parts to merge.
-    if (!own || !other || [base, mine, theirs].some((items) => items.length === 0)) {
-        return { items: mine, collides: true };
-    }
-    const merged = new Map(base.map((item, i) => [String(i), mergeItem(item, own.get(String(i)), other.get(String(i)))]));
-    // If an item collides and was moved, my order wins. An empty base makes every position count as my change.
-    const isUnclear = [...merged].some(([id, { collides }]) => {
-        const [my, their] = [own.get(id), other.get(id)];
-        return collides && (their ? my?.isGuess && their.isMoved : my?.isMoved);
-    });
-    const { order, collides } = mergeOrders(isUnclear ? [] : [...merged.keys()], [...own.keys()], [...other.keys()]);
-    return {
-        items: order.map((id) => (merged.get(id) ?? own.get(id) ?? other.get(id))?.item).filter((item) => item !== undefined),
-        collides: collides || [...merged.values()].some((each) => each.collides),
-    };
-}
+/** @param {string[]} items @param {string[]} others */
+export const areEqual = (items, others) => items.length === others.length && items.every((item, i) => item === others[i]);
 
 /**
- * Returns the items of one side by id: the index in the base, or for a new item its content, so that it comes once if both add it.
- * @param {Item[]} base @param {Item[]} side @returns {Map<string, Version> | undefined}
+ * Returns the merged list three times, with what collides as each version has it. So `mine` and `theirs` differ only after a collision.
+ * That is one of single items if both have only replaced the same ones, and else one of the whole list.
+ * @param {Versions} versions @returns {Versions}
  */
-function versionsOf(base, side) {
-    const matches = matchItems(base, side);
-    if (!matches) {
-        return undefined;
+export function mergeItems(versions) {
+    const { base, mine, theirs } = versions;
+    /** @param {string[]} items */
+    const agreed = (items) => ({ base: items, mine: items, theirs: items });
+    if (areEqual(base, mine)) {
+        return agreed(theirs);
+    } else if (areEqual(base, theirs) || areEqual(mine, theirs)) {
+        return agreed(mine);
     }
-    const moved = movedRanks(matches.flatMap((match) => match?.from ?? []));
-    const versions = new Map();
-    for (const [i, item] of side.entries()) {
-        const { from = -1, isGuess = false } = matches[i] ?? {};
-        let id = from < 0 ? contentOf(item) : String(from);
-        while (versions.has(id)) {
-            id += '+';
+    const [inBase, inMine, inTheirs] = [base, mine, theirs].map(placesIn);
+    const isAddedTwice = mine.some((item) => Math.min(inMine(item).length, inTheirs(item).length) > inBase(item).length);
+    if (isAddedTwice || [base, mine, theirs].some((items) => items.length === 0)) {
+        return versions;
+    }
+    // The sort is stable, so of two insertions in one place theirs comes first.
+    const edits = [...editsOf(base, theirs), ...editsOf(base, mine)].sort((a, b) => a.from - b.from || a.to - b.to);
+    /** @type {Versions} */
+    const merged = { base: [], mine: [], theirs: [] };
+    let last = { from: 0, to: 0, items: /** @type {string[]} */ ([]) };
+    for (const edit of [...edits, { from: base.length, to: base.length, items: [] }]) {
+        if (edit.from >= last.to) {
+            Object.values(merged).forEach((items) => items.push(...base.slice(last.to, edit.from), ...edit.items));
+        } else if ([last, edit].every(({ from, to, items }) => to - from === 1 && items.length === 1)) {
+            merged.base.splice(-1, 1, base[edit.from]);
+            merged.mine.splice(-1, 1, edit.items[0]);
+        } else {
+            return versions;
         }
-        const isMoved = moved.has(from);
-        versions.set(id, { item, isGuess, isMoved, isTouched: from < 0 || isMoved || !areEqual([item], [base[from]]) });
+        last = edit;
     }
-    return versions;
+    return merged;
 }
 
-/** A side that has removed the item has no version. @param {Item} base @param {Version} [mine] @param {Version} [theirs] @returns {{item?: Item, collides: boolean}} */
-function mergeItem(base, mine, theirs) {
-    if (!mine || !theirs) {
-        return { item: mine?.isTouched ? mine.item : undefined, collides: Boolean((mine ?? theirs)?.isTouched) };
-    } else if ((mine.isGuess || theirs.isGuess) && mine.isTouched && theirs.isTouched && !areEqual([mine.item], [theirs.item])) {
-        // These may be different items, which must not get each other's fields or places.
-        return { item: mine.item, collides: true };
-    }
-    const [own, other] = [mine.item, theirs.item];
-    const names = Object.keys({ ...own, ...other, ...base });
-    const fields = names.map((name) => [name, own[name] === base[name] ? other[name] : own[name]]);
-    return {
-        item: Object.fromEntries(fields.filter(([, value]) => value !== undefined)),
-        collides: names.some((name) => new Set([base[name], own[name], other[name]]).size === 3),
-    };
+/** Whether my list has all of their changes, after I have seen them and edited it again. @param {Versions} versions */
+export function keepsTheirs({ base, mine, theirs }) {
+    const [old, own, other] = [base, mine, theirs].map(placesIn).map((places) => (/** @type {string} */ item) => places(item).length);
+    const changed = [...base, ...theirs].filter((item) => old(item) !== other(item));
+    // Any new item of mine may be a changed form of one that they have moved or removed.
+    const mayBeBack = editsOf(base, theirs).some(({ from, to, items }) => items.length < to - from || items.some((item) => old(item) > 0));
+    return (
+        changed.every((item) => own(item) === other(item)) &&
+        Boolean(keptItems(theirs, mine)) &&
+        !(mayBeBack && mine.some((item) => own(item) !== other(item)))
+    );
 }
 
-/** The result has the keys of both sides. @param {string[]} base @param {string[]} mine @param {string[]} theirs */
-export function mergeOrders(base, mine, theirs) {
-    const { shared, collides } = mergeShared(base, mine, theirs);
-    const [own, other] = [mine, theirs].map((side) => addedKeys(shared, side));
-    const order = own.flatMap((added, slot) => [...other[slot], ...added, ...shared.slice(slot, slot + 1)]);
-    return { order, collides };
+/** Returns what lies between the items that a side has kept. In any doubt, that is the whole list. @param {string[]} base @param {string[]} side */
+function editsOf(base, side) {
+    const bounds = [[-1, -1], ...(keptItems(base, side) ?? []), [base.length, side.length]];
+    const edits = bounds
+        .slice(1)
+        .map(([to, end], i) => ({ from: bounds[i][0] + 1, to, items: side.slice(bounds[i][1] + 1, end) }))
+        .filter(({ from, to, items }) => from < to || items.length > 0);
+    // What has vanished in one place and appeared in another may be one item that was moved and changed.
+    const growths = new Set(edits.map(({ from, to, items }) => Math.sign(items.length - (to - from))));
+    const inBase = placesIn(base);
+    const touchesTwin = edits.some(({ from, to }) => base.slice(from, to).some((item) => inBase(item).length > 1));
+    return touchesTwin || (growths.has(-1) && growths.has(1)) ? [{ from: 0, to: base.length, items: side }] : edits;
 }
 
 /**
- * Orders the keys that both sides have. Two keys change places if either side has changed them, but a key that both have moved or
- * added gets my place.
- * @param {string[]} base @param {string[]} mine @param {string[]} theirs
+ * Returns the old and the new index of each item that both lists have equally often, or nothing if those have changed their order.
+ * @param {string[]} base @param {string[]} side
  */
-function mergeShared(base, mine, theirs) {
-    const [inBase, inTheirs] = [base, theirs].map((keys) => new Map(keys.map((key, i) => [key, i])));
-    const [movedByMe, movedByThem] = [mine, theirs].map((keys) => movedRanks(keys.flatMap((key) => inBase.get(key) ?? [])));
-    const keys = mine
-        .map((key, own) => ({ key, own, old: inBase.get(key) ?? -1, other: inTheirs.get(key) ?? -1 }))
-        .filter(({ other }) => other >= 0)
-        .map((each) => ({ ...each, isContested: each.old < 0 || (movedByMe.has(each.old) && movedByThem.has(each.old)) }));
-    /** @typedef {(a: (typeof keys)[number], b: (typeof keys)[number]) => number} Compare */
-    /** @type {Compare} */
-    const compare = (a, b) => (a.isContested || b.isContested || a.own < b.own !== a.old < b.old ? a.own - b.own : a.other - b.other);
-    const sorted = [...keys].sort(compare);
-    /** @param {Compare} order */
-    const breaks = (order) => keys.length > REORDERED_KEYS_MAX || sorted.some((a, i) => sorted.slice(i + 1).some((b) => order(a, b) > 0));
-    const contested = keys.filter(({ isContested }) => isContested);
-    // The moves of both may form a cycle, which no order satisfies.
-    const isCyclic = movedByThem.size > 0 && movedByMe.size + contested.length > 0 && breaks(compare);
-    return {
-        shared: (isCyclic ? keys : sorted).map(({ key }) => key),
-        collides: isCyclic || contested.some((a) => keys.some((b) => a.own < b.own !== a.other < b.other)),
-    };
+function keptItems(base, side) {
+    const [inBase, inSide] = [base, side].map(placesIn);
+    const kept = [...new Set(base)]
+        .filter((item) => inBase(item).length === inSide(item).length)
+        .flatMap((item) => inBase(item).map((from, i) => [from, inSide(item)[i]]))
+        .sort(([a], [b]) => a - b);
+    return kept.every(([, index], i) => i === 0 || kept[i - 1][1] < index) ? kept : undefined;
+}
+
+/** @param {string[]} items */
+function placesIn(items) {
+    /** @type {Map<string, number[]>} */
+    const places = new Map();
+    items.forEach((item, i) => places.get(item)?.push(i) ?? places.set(item, [i]));
+    return (/** @type {string} */ item) => places.get(item) ?? [];
+}
+
+/** Whether the keys that both have are in one order. @param {string[]} keys @param {string[]} others */
+export const haveSameOrder = (keys, others) => Boolean(keptItems(keys, others));
+
+/**
+ * Returns the keys of both sides in order, as `mergeItems` does. Moves within one stretch collide, and so do two places of a new key.
+ * @param {Versions} versions
+ */
+export function mergeOrders({ base, mine, theirs }) {
+    const sets = [base, mine, theirs].map((keys) => new Set(keys));
+    const [old, own, other] = [base, mine, theirs].map((keys) => keys.filter((key) => sets.every((set) => set.has(key))));
+    /** @param {string[]} winner @param {string[]} loser @param {string[]} first the whole side of the winner @param {string[]} second */
+    function merged(winner, loser, first, second) {
+        const [seen, shared, placed] = [new Set(), /** @type {string[]} */ ([]), new Set(first)];
+        for (const i of old.keys()) {
+            // A stretch ends as soon as all three have had the same keys.
+            if (seen.add(old[i]).add(own[i]).add(other[i]).size === i + 1) {
+                const [before, won, lost] = [old, winner, loser].map((keys) => keys.slice(shared.length, i + 1));
+                shared.push(...(areEqual(before, won) ? lost : won));
+            }
+        }
+        const rest = addedKeys(shared, second).map((keys) => keys.filter((key) => !placed.has(key)));
+        return addedKeys(shared, first).flatMap((added, slot) => [...rest[slot], ...added, ...shared.slice(slot, slot + 1)]);
+    }
+    const [won, lost] = [merged(own, other, mine, theirs), merged(other, own, theirs, mine)];
+    /** Of the keys that only one side has, either may come first. @param {string[]} keys */
+    const common = (keys) => keys.filter((key) => sets[1].has(key) && sets[2].has(key));
+    return { mine: won, theirs: areEqual(common(won), common(lost)) ? won : lost };
 }
 
 /** Returns the other keys of a side, by the slot among the shared ones that agrees best with that side. @param {string[]} shared @param {string[]} side */
@@ -136,37 +146,4 @@ function bestSlot(ranks, rank) {
         }
     }
     return best;
-}
-
-/**
- * Returns those that some shortest series of moves would move: all that a longest increasing subsequence may leave out.
- * So of two neighbours that were swapped, both count.
- * @param {number[]} ranks the old places, in the new order
- */
-function movedRanks(ranks) {
-    const ending = chainLengths(ranks);
-    const starting = chainLengths(ranks.map((rank) => -rank).reverse()).reverse();
-    const longest = ending.reduce((a, b) => Math.max(a, b), 0);
-    /** By position in such a subsequence, the rank that has it, or -1 if several may. @type {Map<number, number>} */
-    const fixed = new Map();
-    for (const [i, rank] of ranks.entries()) {
-        if (ending[i] + starting[i] - 1 === longest) {
-            fixed.set(ending[i], fixed.has(ending[i]) ? -1 : rank);
-        }
-    }
-    return new Set(ranks.filter((rank, i) => fixed.get(ending[i]) !== rank));
-}
-
-/** Returns for each number the length of the longest increasing subsequence that ends with it. @param {number[]} numbers */
-function chainLengths(numbers) {
-    /** The lowest last number for each length. @type {number[]} */
-    const ends = [];
-    return numbers.map((number) => {
-        let length = ends.length;
-        while (length > 0 && ends[length - 1] > number) {
-            length--;
-        }
-        ends[length] = number;
-        return length + 1;
-    });
 }

@@ -29,6 +29,15 @@ async function editText(ns, edited, format = 'properties') {
     await bob.sees('Discard the draft');
 }
 
+const choose = (name) => bob.page.getByRole('button', { name }).click();
+
+/** Returns the text of my version and of theirs. */
+async function versions() {
+    const cells = bob.page.locator('.note td');
+    await cells.first().waitFor();
+    return (await cells.allInnerTexts()).map((text) => text.replace(/\s+/g, ' ').trim());
+}
+
 async function save() {
     await bob.save();
     await bob.sees('Saved as');
@@ -70,15 +79,118 @@ describe('drafts', { timeout: 900_000 }, () => {
     });
 
     test('keeps a secret that was rotated behind its mask, and names who changed the same item', async () => {
-        await store('secret', { 'db[0].host': 'one', 'db[0].password': 'hunter2', 'db[1].host': 'two' });
-        await editText('secret', (text) => text.replace('one', 'mine').replace('two', 'also-mine'));
-        await store('secret', { 'db[0].host': 'one', 'db[0].password': 'rotated', 'db[1].host': 'hers' });
+        const db = (first, host, password) => ({
+            'db[0].password': first,
+            'db[1].host': 'between',
+            'db[2].host': host,
+            'db[2].password': password,
+            'db[2].token': 'same-token',
+        });
+        await store('secret', db('hunter2', 'two', 'hunter3'));
+        await editText('secret', (text) => text.replace('two', 'mine').replace(/(?<=2].password=).*/, 'typed-one'));
+        await store('secret', db('rotated', 'hers', 'rotated-too'));
         await bob.click(COMPARE);
-        await bob.sees(/db\[1].hostOverwrites the change of user:root/, 'changed the same part of the list db');
-        assert.doesNotMatch(await bob.text(), /rotated|hunter2/);
+        await bob.sees('You and user:root changed the list db', 'accept this');
+        const masked = (host) => `db[2].host ${host} db[2].password •••••• db[2].token ••••••`;
+        assert.deepEqual(await versions(), [masked('mine'), masked('hers')]);
+        assert.doesNotMatch(await bob.text(), /rotated|hunter|typed-one|same-token/);
         await bob.inspect('merged');
+        await choose('Keep mine');
         await save();
-        assert.deepEqual(await stored('secret'), { 'db[0].host': 'mine', 'db[0].password': 'rotated', 'db[1].host': 'also-mine' });
+        assert.deepEqual(await stored('secret'), db('rotated', 'mine', 'typed-one'));
+    });
+
+    const allow = (...names) => Object.fromEntries(names.map((name, i) => [`routes[0].allow[${i}]`, name]));
+    const backends = (...pairs) =>
+        Object.fromEntries(
+            pairs.flatMap((pair, i) => ['host', 'port'].map((name, j) => [`routes[0].to[${i}].${name}`, pair.split(':')[j]])),
+        );
+    const routes = (inner, more = {}) => ({
+        'routes[0].id': 'admin',
+        'routes[0].uri': 'http://admin',
+        ...inner,
+        'routes[0].order': '1',
+        'routes[0].path': '/admin',
+        'routes[0].timeout': '5s',
+        'routes[1].id': 'shop',
+        'routes[1].uri': 'http://shop',
+        ...more,
+    });
+    const asText = (values) => () =>
+        Object.entries(values)
+            .map(([key, value]) => `${key}=${value}\n`)
+            .join('');
+    const everybody = allow('alice', 'carol', 'dave');
+
+    for (const [i, [name, base, his, hers, choice]] of [
+        ['removes the first and she the last', everybody, allow('carol', 'dave'), allow('alice', 'carol'), 'Take theirs'],
+        ['removes the last and she the first', everybody, allow('alice', 'carol'), allow('carol', 'dave'), 'Keep mine'],
+        ['appends and she removes', everybody, allow('alice', 'carol', 'dave', 'erin'), allow('alice', 'carol'), 'Keep mine'],
+        ['sets a port and she swaps', backends('a:1', 'b:2'), backends('a:9', 'b:2'), backends('b:2', 'a:1'), 'Take theirs'],
+    ].entries()) {
+        test(`offers both versions of a record with an inner list: he ${name}`, async () => {
+            await store(`inner${i}`, routes(base));
+            await editText(`inner${i}`, asText(routes(his, { 'routes[2].id': 'his' })));
+            await store(`inner${i}`, routes(hers));
+            await bob.click(COMPARE);
+            await bob.sees(/accept this|Refused/);
+            assert.match(await bob.text(), /You and user:root changed the list routes/);
+            assert.ok(await bob.control('Save').isDisabled());
+            await choose(choice);
+            await bob.page.reload();
+            await bob.sees('accept this');
+            assert.equal((await bob.text()).includes('You keep your version'), choice === 'Keep mine');
+            await save();
+            assert.deepEqual(await stored(`inner${i}`), routes(choice === 'Keep mine' ? his : hers, { 'routes[2].id': 'his' }));
+        });
+    }
+
+    test('keeps their order if both have appended to a list', async () => {
+        await store('appended', { ...hosts('a', 'b'), ...keys('xy') });
+        await editText('appended', (text) => text.replace(/^( *- )"?b"?\n/m, '$&$1his\n'), 'yaml');
+        await store('appended', { y: '1', ...hosts('a', 'b', 'hers'), x: '1' });
+        await bob.click(COMPARE);
+        await bob.sees('accept this');
+        assert.doesNotMatch(await bob.text(), /user:root|change their order/);
+        await save();
+        assert.deepEqual(await cluster.keys('appended'), ['y', ...Object.keys(hosts('a', 'b', 'hers', 'his')), 'x']);
+    });
+
+    test('warns only while the draft undoes their change', async () => {
+        await store('ended', hosts('a', 'b'));
+        await editText('ended', asText(hosts('a', 'his')));
+        await store('ended', hosts('a', 'hers'));
+        await bob.click(COMPARE);
+        await bob.sees('You and user:root');
+        await editText('ended', asText(hosts('first', 'his')));
+        await bob.sees('You and user:root');
+        await bob.open('browse?ns=ended');
+        await bob.click('Edit hosts', 'Add an item');
+        await field('hosts[1]').fill('hers');
+        await field('hosts[2]').fill('his');
+        await bob.click('Add to the draft', 'Review and save');
+        await bob.sees('accept this');
+        assert.doesNotMatch(await bob.text(), /user:root/);
+        await save();
+        assert.deepEqual(await stored('ended'), hosts('first', 'hers', 'his'));
+    });
+
+    test('brings both versions up to date after a second conflict, and asks again after a second collision', async () => {
+        await store('twice', hosts('a', 'b', 'c'));
+        await editText('twice', asText(hosts('his', 'b', 'c', 'new')));
+        await store('twice', hosts('hers', 'b', 'c'));
+        await bob.click(COMPARE);
+        await choose('Keep mine');
+        await store('twice', hosts('hers', 'b', 'later'));
+        await bob.click(COMPARE);
+        await bob.sees('You keep your version');
+        await store('twice', hosts('last', 'b', 'later'));
+        await bob.click(COMPARE);
+        await bob.sees('Choose one');
+        assert.deepEqual(await versions(), ['hosts[0] his', 'hosts[0] last']);
+        await choose('Take theirs');
+        await save();
+        assert.deepEqual(await stored('twice'), hosts('last', 'b', 'later', 'new'));
     });
 
     test('merges two changes of an order', async () => {
@@ -99,7 +211,12 @@ describe('drafts', { timeout: 900_000 }, () => {
             await editText(his, () => [...his].map((key) => `${key}: "1"\n`).join(''), 'yaml');
             await store(his, keys(hers));
             await bob.click(COMPARE);
-            await bob.sees('You and user:root changed the same part of the order');
+            await bob.sees('You and user:root changed the order');
+            assert.deepEqual(
+                (await versions()).map((text) => `bc${text.replaceAll(' ', '')}`),
+                [his, hers],
+            );
+            await choose('Keep mine');
             await save();
             assert.equal((await cluster.keys(his)).join(''), his);
         });
@@ -120,15 +237,15 @@ describe('drafts', { timeout: 900_000 }, () => {
         assert.deepEqual(await stored('resumed'), hosts('x', 'z', 'c'));
     });
 
-    test('keeps a change of another field, and the record that was appended beside it', async () => {
+    test('keeps a change of another record, and the record that was appended beside it', async () => {
         const routes = { 'routes[0].path': '/a', 'routes[0].port': '80', 'routes[1].path': '/b', 'routes[1].port': '80' };
         const hers = { ...routes, 'routes[1].port': '81', 'routes[2].path': '/c', 'routes[2].port': '82' };
         await store('beside', routes);
-        await editText('beside', (text) => text.replace('/b', '/x'), 'yaml');
+        await editText('beside', (text) => text.replace('/a', '/x'), 'yaml');
         await store('beside', hers);
         await bob.click(COMPARE);
         await save();
-        assert.deepEqual(await stored('beside'), { ...hers, 'routes[1].path': '/x' });
+        assert.deepEqual(await stored('beside'), { ...hers, 'routes[0].path': '/x' });
     });
 
     test('edits a text with commas that overrides a list as its items', async () => {
@@ -171,7 +288,9 @@ describe('drafts', { timeout: 900_000 }, () => {
         await bob.click('Edit hosts', 'Remove item 2', 'Add to the draft', 'Review and save');
         await cluster.api('PUT keys/vault/hosts%5B3%5D', 'd');
         await bob.click(COMPARE);
-        await bob.sees(/hosts\[3]Overwrites the change of user:root/);
+        assert.deepEqual(await versions(), ['none', 'hosts[2] sealed hosts[3] sealed']);
+        await choose('Take theirs');
+        await bob.sees('Your draft is empty');
     });
 
     test('saves a description after another was saved, and asks before it replaces a new one', async () => {

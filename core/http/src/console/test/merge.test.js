@@ -1,123 +1,106 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import * as Diff from 'diff';
-import { mergeItems, mergeOrders } from '../app/merge.js';
-import { LIST_EDITS, ORDER_EDITS, RandomEdits, assertRule } from './random-edits.js';
+import { keepsTheirs, mergeItems, mergeOrders } from '../app/merge.js';
+import { LIST_EDITS, ORDER_EDITS, RandomEdits, assertChosen, assertMerged, textOf } from './random-edits.js';
 
 const SEEDS = Number(process.env.CONSOLE_MERGE_SEEDS ?? 3000);
 
-globalThis.window = { Diff };
-
 const words = (text) => text.split(' ').filter(Boolean);
+const versions = (...texts) => Object.fromEntries(['base', 'mine', 'theirs'].map((name, i) => [name, words(texts[i])]));
 
-/** `a:1` is a record with two fields. */
-const items = (text) => words(text).map((word) => ({ ...word.split(':') }));
+/** A row ends with the result, or with my version and theirs. Without either, the whole list or order collides. */
+function testEach(merge, rows) {
+    for (const [name, base, mine, theirs, ...expected] of rows) {
+        test(name, () => {
+            const merged = merge(versions(base, mine, theirs));
+            assert.deepEqual([merged.mine, merged.theirs], [expected[0] ?? mine, expected.at(-1) ?? theirs].map(words));
+        });
+    }
+}
 
-for (const [name, base, mine, theirs, expected, collides = false] of [
+testEach(mergeItems, [
     ['keeps an appended item', 'a b', 'x b', 'a b c', 'x b c'],
     ['keeps the changes of neighbours', 'a b', 'x b', 'a y', 'x y'],
     ['keeps what both have appended', 'a', 'a x', 'a y', 'a y x'],
-    ['adds the same item once', 'a b', 'a x c', 'a b c', 'a x c'],
+    ['appends to equal items', '1 1', '1 1 x', '1 1 y', '1 1 y x'],
+    ['makes the same change once', 'a b', 'a y', 'a y', 'a y'],
+    ['reports an item that both have written, perhaps for different ones', 'a b', 'y b', 'a y'],
     ['follows an item that was shifted', 'a b c', 'a b x', 'b c', 'b x'],
-    ['keeps a move', 'a b c d', 'a b c x', 'b c a d', 'b c a x'],
-    ['tells equal items apart', '1 1 1', '2 1 1', '1 1 2', '2 1 2'],
-    ['keeps a value that they gave to another item', '1 2 3', 'x 2 3', '1 2 1', 'x 2 1'],
-    ['merges the fields of a record', 'a:1 b:2', 'x:1 b:2', 'a:9 b:2', 'x:9 b:2'],
-    ['gives no field to another record', 'a:1 b:1', 'x:1', 'a:9 b:1', 'x:1', true],
-    ['prefers my value, and keeps their other changes', 'a b c', 'x b c', 'y b c d', 'x b c d', true],
-    ['brings back an item that I changed and they removed', 'a b', 'x b', 'b', 'x b', true],
-    ['changes an item that they moved', 'a b c', 'x b c', 'b c a', 'b c x'],
-    ['moves no item that may be a new one', 'a b c', 'n x b c', 'b c a', 'n x b c', true],
-    ['reports an item that both moved', 'a b c d e', 'b c a d e', 'b c d e a', 'b c a d e', true],
     ['keeps an appended item last', 'a b c', 'c a b', 'a b c d', 'c a b d'],
-    ['changes equal items in their places', '1 1 1 1', '2 1 1 2', '1 3 1 1', '2 3 1 2'],
-    ['tells a change from the record that was appended beside it', 'a:1 b:2', 'a:1 x:2', 'a:1 b:9 c:3', 'a:1 x:9 c:3'],
-    ['knows a record by its rarer value', 'a:1 b:1', 'a:1 x:1', 'a:1 c:1 b:9', 'a:1 c:1 x:9'],
-    ['reports a record that may be either of two', 'a:1 b:2', 'a:1 x:2', 'a:1 b:9 c:2', 'a:1 x:2 c:2', true],
-    ['removes an item that they moved', 'a b c', 'b c', 'b c a', 'b c', true],
-    ['reports an item that I moved and they removed', 'a b c', 'b c a', 'b c', 'b c a', true],
-    ['gives no field to a record that I swapped in', 'a:1 b c d:1', 'd:1 b c a:1', 'a:9 b c d:1', 'd:1 b c a:9'],
-    ['gives no field to a record that they swapped in', 'a:1 b c d:1', 'a:9 b c d:1', 'd:1 b c a:1', 'd:1 b c a:9'],
-    ['keeps an item that they swapped with one that I changed', 'a b c d', 'x b c d', 'd b c a', 'd b c x'],
-    ['removes a whole list', 'a', '', 'a b', '', true],
-    ['does not join two new lists', '', 'a', 'b', 'a', true],
-]) {
-    test(name, () => assert.deepEqual(mergeItems(items(base), items(mine), items(theirs)), { items: items(expected), collides }));
-}
+    ['keeps their other changes in both versions of an item', 'a b c', 'x b c', 'y b c d', 'x b c d', 'y b c d'],
+    ['keeps my other changes in both versions of an item', 'a b c', 'x b z', 'y b c', 'x b z', 'y b z'],
+    ['does not tell equal items apart', '1 1 1', '2 1 1', '1 1 3'],
+    ['does not guess which of two equal items was removed', 'a b a b', 'a b b', 'a b b b a c d'],
+    ['reports an item that I changed and they removed', 'a b', 'x b', 'b'],
+    ['reports an item that they removed and I may have moved and changed', 'a b c', 'b c x', 'b c'],
+    ['reports a change beside a move', 'a b c', 'x b c', 'b c a'],
+    ['reports an item that both have added in different places', 'a b', 'x a b', 'a b x'],
+    ['reports the removal of a whole list', 'a', '', 'a b'],
+    ['does not join two new lists', '', 'a', 'b'],
+]);
 
-test('neither loses nor doubles an item, whatever both move or remove', () => {
-    const lists = (rest) => [[], ...rest.flatMap((item) => lists(rest.filter((other) => other !== item)).map((tail) => [item, ...tail]))];
-    const base = items('a b c d');
-    for (const mine of lists(base)) {
-        for (const theirs of lists(base)) {
-            const merged = mergeItems(base, mine, theirs).items;
-            const found = JSON.stringify({ mine, theirs, merged });
-            assert.equal(new Set(merged.map((item) => item[0])).size, merged.length, found);
-            mine.filter((item) => theirs.includes(item)).forEach((item) =>
-                assert.ok(
-                    merged.some((other) => other[0] === item[0]),
-                    found,
-                ),
-            );
-        }
-    }
-});
-
-for (const [name, base, mine, theirs, expected, collides = false] of [
+testEach(mergeOrders, [
     ['keeps their move beside my new key', 'a b c', 'a b c x', 'b a c', 'b a c x'],
+    ['keeps their move beside a key that both have added', 'a b c', 'a n b c', 'c a n b', 'c a n b'],
     ['keeps the moves of both', 'a b c d', 'a b d c', 'b a c d', 'b a d c'],
     ['makes the same move once', 'a b c d', 'b a c d', 'b a d c', 'b a d c'],
     ['keeps their new key in its place', 'a b c', 'b a c', 'a b c y', 'b a c y'],
-    ['prefers my place for a key that both have added', 'a b', 'x a b', 'a b x', 'x a b', true],
-    ['prefers my order if the moves contradict each other', 'a b c', 'b a c', 'a c b', 'b a c', true],
-]) {
-    test(name, () => assert.deepEqual(mergeOrders(words(base), words(mine), words(theirs)), { order: words(expected), collides }));
-}
+    ['reports two places of a new key', 'a b', 'x a b', 'a b x'],
+    ['reports moves that contradict each other', 'a b c', 'b a c', 'a c b'],
+    ['reports a key that both have moved', 'a b c d e', 'b c a d e', 'b c d e a'],
+]);
 
-test('gives a key that both have moved my place, and reports it if theirs was another', () => {
-    const base = words('a b c d e f');
-    for (const key of base) {
-        const others = base.filter((other) => other !== key);
-        const moves = base
-            .map((_, at) => [...others.slice(0, at), key, ...others.slice(at)])
-            .filter((keys) => String(keys) !== String(base));
-        for (const [mine, theirs] of moves.flatMap((own) => moves.map((other) => [own, other]))) {
-            assert.deepEqual(mergeOrders(base, mine, theirs), { order: mine, collides: mine !== theirs }, `${mine} and ${theirs}`);
-        }
-    }
+test('knows when a list has their change again', () => {
+    assert.ok(keepsTheirs(versions('a b', 'z y x', 'a y')));
+    assert.ok(!keepsTheirs(versions('a b', 'a x z', 'a y')));
+    assert.ok(!keepsTheirs(versions('a b', 'a x', 'a')));
 });
 
-/** Calls that with each seed and the names of an item's fields. A failure names the seed. */
+/** Calls that with each seed and a list. A failure names the seed. */
 function forEachSeed(check) {
     for (let seed = 1; seed <= SEEDS; seed++) {
         const random = new RandomEdits(seed);
+        random.repeats = random.pick([true, false]);
         try {
-            check(random, random.pick([[''], ['.path', '.port'], ['.path', '.port', '.host']]));
+            check(random, random.list(random.pick([[''], random.shape(), random.shape()])));
         } catch (cause) {
             assert.fail(`seed ${seed}: ${cause.message}`);
         }
     }
 }
 
-const fieldsOf = (list) => list.map(({ fields }) => fields);
+const textsOf = (list) => list.map(({ fields }) => textOf(fields));
 
-test('stores each of random changes of a list, or reports a collision', () =>
-    forEachSeed((random, names) => {
-        const base = random.list(names);
-        const kinds = random.pick([LIST_EDITS, ORDER_EDITS]);
+/** Merges, checks the result, and returns whether they collide. */
+function check(base, mine, theirs) {
+    const merged = mergeItems({ base: textsOf(base), mine: textsOf(mine), theirs: textsOf(theirs) });
+    const [own, other] = [merged.mine, merged.theirs].map((texts) => texts.map((text) => Object.fromEntries(JSON.parse(text))));
+    const collides = String(merged.mine) !== String(merged.theirs);
+    if (collides) {
+        assertChosen({ base, chosen: mine, other: theirs, merged: own });
+        assertChosen({ base, chosen: theirs, other: mine, merged: other });
+    } else {
+        assertMerged({ base, mine, theirs, merged: own });
+    }
+    return collides;
+}
+
+test('stores what both users meant, or reports a collision', () =>
+    forEachSeed((random, base) => {
+        const kinds = random.pick([LIST_EDITS, ORDER_EDITS, ['change']]);
         const edited = () => Array.from({ length: 1 + random.below(4) }).reduce((list) => random.edited(list, kinds), base);
-        const [mine, theirs] = [edited(), edited()];
-        const { items: merged, collides } = mergeItems(...[base, mine, theirs].map(fieldsOf));
-        assertRule({ base, mine, theirs, merged, isNamed: collides });
+        check(base, edited(), edited());
     }));
 
-test('reports no collision of a random change with an insertion, a move or a change of another field', () =>
-    forEachSeed((random, names) => {
-        const base = random.list(names);
-        const changed = random.edited(base, ['change']);
-        const other = random.edited(base, ['insert', 'append', 'move', 'change']);
-        const valuesOf = (list) => fieldsOf(list).flatMap(Object.values);
-        const isSameField = valuesOf(base).some((value) => !valuesOf([...changed, ...other]).includes(value));
-        assert.equal(mergeItems(...[base, changed, other].map(fieldsOf)).collides, isSameField);
-        assert.equal(mergeItems(...[base, other, changed].map(fieldsOf)).collides, isSameField);
+test('merges changes of different items, and appended items, unless items are equal', () =>
+    forEachSeed((random, base) => {
+        const at = random.below(base.length);
+        const [mine, theirs] = [at, (at + 1 + random.below(base.length - 1)) % base.length].map((i) =>
+            random.pick([['change'], ['append'], ['change', 'append']]).reduce((list, kind) => random.edited(list, [kind], i), base),
+        );
+        const written = [
+            ...textsOf(base),
+            ...[mine, theirs].flatMap((side) => textsOf(side).filter((text, i) => text !== textsOf(base)[i])),
+        ];
+        assert.ok(!check(base, mine, theirs) || new Set(written).size < written.length);
     }));

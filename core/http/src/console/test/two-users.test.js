@@ -2,9 +2,8 @@
 // The console's modules run here without a page, against a node, since a browser would take seconds for each seed.
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import * as Diff from 'diff';
 import { Cluster } from './cluster.js';
-import { LIST_EDITS, ORDER_EDITS, RandomEdits, assertRule } from './random-edits.js';
+import { LIST_EDITS, ORDER_EDITS, RandomEdits, assertChosen, assertMerged } from './random-edits.js';
 
 const FIRST_SEED = Number(process.env.CONSOLE_FIRST_SEED ?? 1);
 const SEEDS = Number(process.env.CONSOLE_DRAFT_SEEDS ?? 100);
@@ -21,7 +20,7 @@ async function loadConsole() {
     const storage = new Map();
     const { fetch } = globalThis;
     Object.assign(globalThis, {
-        window: { Diff, preact: {}, preactHooks: {}, oidc: { OidcClient: class {}, WebStorageStateStore: class {} } },
+        window: { preact: {}, preactHooks: {}, oidc: { OidcClient: class {}, WebStorageStateStore: class {} } },
         location: new URL(`${cluster.url}console/`),
         sessionStorage: { getItem: (key) => storage.get(key) ?? null, setItem: (key, value) => storage.set(key, value), removeItem() {} },
         fetch: (url, request) => fetch(new URL(url, globalThis.location), request),
@@ -38,7 +37,7 @@ function randomModel(random) {
     return {
         ...Object.fromEntries(VALUES.map((name) => [name, [random.item([''])]])),
         hosts: random.list(['']),
-        routes: random.list(['.path', '.port']),
+        routes: random.list(random.shape()),
         paths: random.list(['']),
     };
 }
@@ -50,8 +49,17 @@ function entriesOf(model, parts = PARTS) {
     );
 }
 
+function nested(fields) {
+    const record = {};
+    for (const [name, value] of Object.entries(fields)) {
+        const [, field, index, inner] = name.match(/^\.(\w+)(?:\[(\d+)](?:\.(\w+))?)?$/);
+        record[field] = index ? [...(record[field] ?? []), inner ? { [inner]: value } : value] : value;
+    }
+    return record;
+}
+
 function yamlOf(model) {
-    const item = ({ fields }) => fields[''] ?? `{path: ${fields['.path']}, port: ${fields['.port']}}`;
+    const item = ({ fields }) => fields[''] ?? JSON.stringify(nested(fields));
     const paths = `{${model.paths.map((each) => `${item(each)}: ${item(each)}`).join(', ')}}`;
     const textOf = (part) =>
         VALUES.includes(part) ? item(model[part][0]) : part === 'paths' ? paths : `[${model[part].map(item).join(', ')}]`;
@@ -70,6 +78,9 @@ function itemsIn(entries, part) {
 
 class User {
     changes = [];
+
+    /** By part, whose version this user has chosen after a collision. */
+    choices = {};
 
     /** `model` is the namespace as this user wants it. */
     constructor(name, namespace, random, model) {
@@ -136,14 +147,24 @@ class User {
             this.act(() => app.send('Tried', 'transactions', { query: { dryRun }, body: app.transaction(this.changes) }));
         if (this.changes.length > 0) {
             await ((await write(true)).refusal && this.compare());
-            await write(false);
+            await this.choose();
+            await (this.changes.length > 0 && write(false));
         }
     }
 
-    /** Whether the draft says that it undoes a change of that user in that part. */
-    names(user, part) {
-        const own = this.changes.filter(({ key, order }) => (part === 'paths' ? order || key.startsWith(part) : key.startsWith(part)));
-        return own.some(({ undoes = {} }) => Object.values(undoes).includes(`user:${user.name}`));
+    /** Takes either version of each collision. */
+    choose() {
+        for (const unit of app.unitsOf(this.changes)) {
+            const [{ key, base, undoes = {}, collision }] = unit;
+            const authors = [...Object.values(undoes), ...app.undoneBy(unit).flatMap((cause) => cause.authors)];
+            if (authors.length > 0) {
+                assert.deepEqual([...new Set(authors)], ['user:alice']);
+                const isTaken = collision && this.random.pick([true, false]);
+                this.choices[key.replace('[..]', '') || 'paths'] = isTaken ? 'theirs' : 'mine';
+                const theirs = isTaken && !collision.isStored ? collision.theirs.map((change) => ({ ...change, base })) : [];
+                this.changes = [...this.changes.filter((change) => !isTaken || !unit.includes(change)), ...theirs];
+            }
+        }
     }
 }
 
@@ -166,7 +187,11 @@ async function editAtOnce(seed) {
     const stored = Object.entries((await cluster.api(`GET namespaces/${namespace}`)).values);
     for (const part of PARTS) {
         const merge = { base: base[part], mine: bob.model[part], theirs: alice.model[part], merged: itemsIn(stored, part) };
-        assert.doesNotThrow(() => assertRule({ ...merge, isNamed: bob.names(alice, part) }), JSON.stringify(merge));
+        const [chosen, other] = bob.choices[part] === 'mine' ? [merge.mine, merge.theirs] : [merge.theirs, merge.mine];
+        assert.doesNotThrow(
+            () => (bob.choices[part] ? assertChosen({ ...merge, chosen, other }) : assertMerged(merge)),
+            JSON.stringify(merge),
+        );
     }
 }
 

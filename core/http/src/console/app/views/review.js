@@ -3,7 +3,7 @@ import { h, useEffect, useState } from '../preact.js';
 import { Problem } from '../problem.js';
 import { useApi } from '../reading.js';
 import { isEmpty } from '../changes.js';
-import { draft, draftToSave, firstPart, namespacesOf, partSize, removeFromDraft, setDraft, unitsOf } from '../draft.js';
+import { draft, draftToSave, firstPart, namespacesOf, partSize, removeFromDraft, setDraft, undoneBy, unitsOf } from '../draft.js';
 import { replacedList } from '../lists.js';
 import { propose } from '../proposals/actions.js';
 import { commonPrefix, newId, root } from '../proposals/names.js';
@@ -14,6 +14,7 @@ import { BLANK_TIMING } from '../timing.js';
 import { Form, address, all, button, count, focusPage, go, link, muted, note, row, some, submit } from '../ui.js';
 import { discardWork, useWork, work } from '../work.js';
 import { saveChanges } from '../writes.js';
+import { Collision } from './collision.js';
 import { showSaved, usePreview } from './preview.js';
 
 const CHIPS_MAX = 20;
@@ -60,9 +61,11 @@ function Unsaved({ whole, at }) {
     const isOutdated = Problem.is(problem, 'conflict', 'other-epoch');
     const limits = useApi('Limits', Problem.is(problem, 'limit-exceeded') ? 'limits' : '').data?.limits;
     const changesMax = limits?.find(({ limit }) => limit === 'TRANSACTION_CHANGES')?.max ?? Infinity;
+    const colliding = unitsOf(list).filter((unit) => undoneBy(unit).length > 0);
     // A schedule may be meant to bring the present values back.
     const isIdle =
         timing.mode !== 'scheduled' && shown && !shown.refusal && shown.differences.every(isEmpty) && shown.abortedRollouts.length === 0;
+    const isBlocked = !isValid || isIdle || colliding.some(([{ collision }]) => !collision?.isKept);
 
     /** @param {Record<string, string>} given */
     async function onSubmit({ intent }) {
@@ -105,7 +108,8 @@ function Unsaved({ whole, at }) {
                 'info',
                 `This is the first part: ${count(list.length, 'change')}. The other ${whole.length - list.length} stay in the draft.`,
             ),
-        !isOutdated && list.map(mergeNote),
+        !isOutdated && list.filter((change) => change.isUnmerged).map(unmergedNote),
+        !isOutdated && colliding.map((unit) => h(Collision, { key: `${unit[0].namespace} ${unit[0].key}`, unit })),
         list.filter((change) => change.moves).map((change) => note('info', `The keys of ${change.namespace} change their order.`)),
         progress
             ? note('warn', progress)
@@ -120,7 +124,7 @@ function Unsaved({ whole, at }) {
             { onSubmit },
             fields,
             row(
-                !mustPropose && submit('Save', !isValid || isIdle),
+                !mustPropose && submit('Save', isBlocked),
                 mayPropose &&
                     h(
                         'button',
@@ -128,7 +132,7 @@ function Unsaved({ whole, at }) {
                             name: 'intent',
                             value: 'propose',
                             class: mustPropose ? 'primary' : '',
-                            disabled: !isValid || isIdle,
+                            disabled: isBlocked,
                         },
                         'Propose',
                     ),
@@ -173,21 +177,12 @@ function tooMany(list, max) {
     );
 }
 
-/** Says if a list or an order could not be merged with the changes of others. @param {Change} change */
-function mergeNote(change) {
-    const list = replacedList(change);
-    const subject = change.order ? 'the order of keys' : list && `the list ${list}`;
-    const authors = [...new Set(Object.values(change.undoes ?? {}))].join(' and ');
-    if (change.isUnmerged) {
-        return note(
-            'warn',
-            `The history does not tell what others did to ${subject} in ${change.namespace}. Your draft may undo it: check each row.`,
-        );
-    }
-    return (
-        subject &&
-        authors &&
-        note('warn', `You and ${authors} changed the same part of ${subject} in ${change.namespace}. Your draft undoes their change there.`)
+/** @param {Change} change */
+function unmergedNote(change) {
+    const subject = change.order ? 'the order of keys' : `the list ${replacedList(change)}`;
+    return note(
+        'warn',
+        `The history does not tell what others did to ${subject} in ${change.namespace}. Your draft may undo it: check each row.`,
     );
 }
 
