@@ -2,7 +2,7 @@
 import { h } from '../preact.js';
 import { useApi } from '../reading.js';
 import { draft, unitsOf } from '../draft.js';
-import { isInList, listOf, replacedList } from '../lists.js';
+import { afterName, isInList, listOf, replacedList } from '../lists.js';
 import { all, badge, muted, some } from '../ui.js';
 import { value } from '../values.js';
 import { transaction, withBase } from '../writes.js';
@@ -36,7 +36,7 @@ export function useDrafted(ns, page) {
     function preview(own, list) {
         const written = own.filter((change) => change.value !== null);
         /** @param {Change} change */
-        const item = (change) => h('div', null, list && change.key !== list && `${change.key.slice(list.length)} `, shown(change));
+        const item = (change) => h('div', null, list && change.key !== list && `${afterName(list, change.key)} `, shown(change));
         return h(
             'div',
             { class: 'drafted' },
