@@ -14,6 +14,7 @@ import { storageKey } from './session.js';
  * @property {string[]} [order] all keys of an edited text; such a change has the empty key
  * @property {boolean} [moves] whether that order moves keys that exist
  * @property {Record<string, string>} [undoes] by key, who has made a change after the user began that this one overwrites
+ * @property {string} [shiftedBy] who has changed the list after the user began, if this writes only a part of it
  * @property {Collision} [collision] on an order, or on the first change of a list
  * @property {boolean} [isUnmerged] whether a list or an order could not be merged, since the history lacks its base
  */
@@ -61,9 +62,10 @@ export function addToDraft({ namespace, base, seen = [] }, changes) {
     const added = unitsOf(changes).flatMap((unit) => {
         // What is edited again keeps the base that it had when the user began. The draft may have a newer one by now.
         const origin = begun.get(unit[0].key) ?? (replacedList(unit[0]) ? seen.find(replacedBy(unit)) : undefined);
-        return unit.map((change) => {
+        return unit.map((change, i) => {
             const { undoes, isUnmerged } = earlier.get(change.key) ?? {};
-            const { collision } = begun.get(change.key) ?? earlier.get(change.key) ?? {};
+            // Their version is valid only at the base that it was merged for.
+            const collision = i === 0 ? origin?.collision : undefined;
             return { ...change, namespace, base: origin?.base ?? base, undoes, isUnmerged, collision };
         });
     });

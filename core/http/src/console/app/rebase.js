@@ -2,7 +2,7 @@
 import { refresh, send } from './api.js';
 import { Problem } from './problem.js';
 import { draft, itemTexts, replacedBy, setDraft, undoneBy, unitsOf } from './draft.js';
-import { isInList, itemsOf, readList, replacedList, wholeList } from './lists.js';
+import { afterName, isInList, itemsOf, readList, replacedList, wholeList } from './lists.js';
 import { areEqual, haveSameOrder, mergeItems, mergeOrders } from './merge.js';
 import { readOrder } from './order.js';
 import { withPlaces } from './places.js';
@@ -44,6 +44,10 @@ export async function rebaseDraft() {
               : name
                 ? await mergedList(name, unit, past)
                 : [mergedKey(unit[0], past)];
+        const outer = /^(.*?)\[\d+]/.exec(unit[0].key)?.[1];
+        if (outer && past?.back.changes.some(({ key }) => isInList(outer, key))) {
+            merged[0] = { ...merged[0], shiftedBy: past.authors((key) => isInList(outer, key))[0] };
+        }
         rebased.push(...merged.map((change) => ({ ...change, base: position })));
     }
     if (draft.value !== list) {
@@ -96,13 +100,17 @@ async function mergedList(name, unit, past) {
         ...stored.filter(({ key }) => !changed.includes(key)),
         ...restored.flatMap(({ key, after }) => (after === undefined ? [] : [{ key, value: after }])),
     ];
+    const [oldName, newName = name] = [original, stored].map(([first]) =>
+        first?.key.slice(0, -afterName(name, first.key).length || undefined),
+    );
+    const spelled = oldName === name ? newName : name;
     /** @param {Change[]} changes */
     function merge(changes) {
         const values = changes.flatMap(({ key, value, mask }) => (value === null ? [] : [{ key, value, mask }]));
-        return mergeValues(name, [original, values, stored]);
+        return mergeValues(spelled, [original, values, stored]);
     }
     /** @param {Value[]} values */
-    const asChanges = (values) => wholeList(name, values).map((change) => ({ ...change, namespace, base }));
+    const asChanges = (values) => wholeList(spelled, values).map((change) => ({ ...change, namespace, base }));
     const merged = merge(unit);
     const [before, mine, theirs] = merged.map((values) => itemTexts(name, values));
     // What the draft undid before, it still undoes. The other version of that gets the new changes too.

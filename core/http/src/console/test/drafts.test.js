@@ -193,6 +193,58 @@ describe('drafts', { timeout: 900_000 }, () => {
         assert.deepEqual(await stored('twice'), hosts('last', 'b', 'later', 'new'));
     });
 
+    const spelled = (name, ...items) => Object.fromEntries(items.map((item, i) => [`${name}[${i}]`, item]));
+
+    test('keeps the spelling that a colleague has given a list', async () => {
+        await store('respelled', spelled('my-hosts', 'a', 'b'));
+        await editText('respelled', asText(spelled('my-hosts', 'a', 'b', 'his')));
+        await store('respelled', spelled('myHosts', 'hers', 'b'));
+        await bob.click(COMPARE);
+        await save();
+        assert.deepEqual(await stored('respelled'), spelled('myHosts', 'hers', 'b', 'his'));
+    });
+
+    test('keeps a collision when the list is edited in another spelling', async () => {
+        await store('spellings', spelled('my-hosts', 'a'));
+        await editText('spellings', asText(spelled('my-hosts', 'his')));
+        await store('spellings', spelled('my-hosts', 'hers'));
+        await bob.click(COMPARE);
+        await bob.sees('Choose one');
+        await editText('spellings', asText(spelled('myHosts', 'his')));
+        await bob.sees('accept this');
+        assert.match(await bob.text(), /Choose one/);
+    });
+
+    test('offers no outdated version after the list in the draft was replaced', async () => {
+        await store('replaced', hosts('a', 'b'));
+        await editText('replaced', asText(hosts('his', 'b', 'new')));
+        await store('replaced', hosts('hers', 'b'));
+        await bob.click(COMPARE);
+        await bob.sees('Choose one');
+        await choose('Take the order of replaced out');
+        await store('replaced', hosts('hers', 'later'));
+        await bob.open('browse?ns=replaced');
+        await bob.sees('later');
+        await bob.answer(/Replace it/, true, () => bob.click('Remove hosts'));
+        await bob.click('Review and save');
+        await bob.sees('accept this');
+        assert.doesNotMatch(await bob.text(), /Take theirs/);
+    });
+
+    test('warns that a key written alone may be in another item now', async () => {
+        await store('alone', { 'routes[0].id': 'admin', 'routes[1].id': 'shop' });
+        await bob.open('browse?ns=alone');
+        await bob.click('Add a key');
+        await field('Key').fill('routes[1].public');
+        await field('Value').fill('true');
+        await bob.click('Add to the draft', 'Review and save');
+        await store('alone', { 'routes[0].id': 'shop', 'routes[1].id': 'admin' });
+        await bob.click(COMPARE);
+        await bob.sees('accept this');
+        assert.match(await bob.text(), /routes\[1].public in alone may be in another item now, since user:root has changed its list/);
+        await bob.inspect('shifted');
+    });
+
     test('merges two changes of an order', async () => {
         await store('order', keys('edcba'));
         await editText('order', (text) => text.replace(/^(b.*\n)(a.*\n)/m, '$2$1'));

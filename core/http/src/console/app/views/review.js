@@ -109,6 +109,7 @@ function Unsaved({ whole, at }) {
                 `This is the first part: ${count(list.length, 'change')}. The other ${whole.length - list.length} stay in the draft.`,
             ),
         !isOutdated && list.filter((change) => change.isUnmerged).map(unmergedNote),
+        !isOutdated && list.filter((change) => change.shiftedBy).map(shiftedNote),
         !isOutdated && colliding.map((unit) => h(Collision, { key: `${unit[0].namespace} ${unit[0].key}`, unit })),
         list.filter((change) => change.moves).map((change) => note('info', `The keys of ${change.namespace} change their order.`)),
         progress
@@ -185,6 +186,10 @@ function unmergedNote(change) {
         `The history does not tell what others did to ${subject} in ${change.namespace}. Your draft may undo it: check each row.`,
     );
 }
+
+/** @param {Change} change */
+const shiftedNote = ({ key, namespace, shiftedBy }) =>
+    note('warn', `${key} in ${namespace} may be in another item now, since ${shiftedBy} has changed its list. Check it before you save.`);
 
 /** @param {string} ns @param {boolean} isRestored */
 function conflict(ns, isRestored) {
