@@ -92,10 +92,12 @@ export const itemTexts = (list, values) =>
 /** Returns the changes of others that a list or an order undoes, as the user has edited it by now. @param {Change[]} unit */
 export function undoneBy(unit) {
     const [{ order, collision }] = unit;
-    const list = replacedList(unit[0]) ?? '';
-    if (!collision || order) {
-        return collision && order && !haveSameOrder(order, collision.theirs[0].order ?? []) ? collision.causes : [];
+    if (!collision) {
+        return [];
+    } else if (order) {
+        return haveSameOrder(order, collision.theirs[0].order ?? []) ? [] : collision.causes;
     }
+    const list = replacedList(unit[0]) ?? '';
     const mine = itemTexts(list, unit);
     const causes = areEqual(mine, itemTexts(list, collision.theirs)) ? [] : collision.causes;
     return causes.filter((cause) => areEqual(mine, cause.mine) || !keepsTheirs({ ...cause, mine }));

@@ -4,7 +4,7 @@ import { reworded, withoutCommands } from './words.js';
 
 /** By the codes of reference/checks.md. @type {Record<string, string>} */
 const ADVICE = {
-    'broken-list': 'Edit the list as a whole, so that its items are numbered from 0 without a gap.',
+    'broken-list': 'Edit the list as a whole. Its items are numbered from 0 without a gap, and no other key has its name.',
     'hidden-list': 'Override the list as a whole, with all items that it needs.',
     'list-as-key': 'Use Remove in the row of the list.',
     'list-edit': 'Edit the list as a whole.',

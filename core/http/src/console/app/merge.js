@@ -9,8 +9,8 @@
 export const areEqual = (items, others) => items.length === others.length && items.every((item, i) => item === others[i]);
 
 /**
- * Returns the merged list three times, with what collides as each version has it. So `mine` and `theirs` differ only after a collision.
- * That is one of single items if both have only replaced the same ones, and else one of the whole list.
+ * Returns three merged lists, which differ only if the edits collide: there each keeps its own items.
+ * If both sides only replaced the same items, just those collide. Any other overlap makes the whole list collide.
  * @param {Versions} versions @returns {Versions}
  */
 export function mergeItems(versions) {
@@ -22,7 +22,7 @@ export function mergeItems(versions) {
     } else if (areEqual(base, theirs) || areEqual(mine, theirs)) {
         return agreed(mine);
     }
-    const [inBase, inMine, inTheirs] = [base, mine, theirs].map(placesIn);
+    const [inBase, inMine, inTheirs] = [base, mine, theirs].map(indexesIn);
     const isAddedTwice = mine.some((item) => Math.min(inMine(item).length, inTheirs(item).length) > inBase(item).length);
     if (isAddedTwice || [base, mine, theirs].some((items) => items.length === 0)) {
         return versions;
@@ -48,7 +48,7 @@ export function mergeItems(versions) {
 
 /** Whether my list has all of their changes, after I have seen them and edited it again. @param {Versions} versions */
 export function keepsTheirs({ base, mine, theirs }) {
-    const [old, own, other] = [base, mine, theirs].map(placesIn).map((places) => (/** @type {string} */ item) => places(item).length);
+    const [old, own, other] = [base, mine, theirs].map(indexesIn).map((places) => (/** @type {string} */ item) => places(item).length);
     const changed = [...base, ...theirs].filter((item) => old(item) !== other(item));
     // Any new item of mine may be a changed form of one that they have moved or removed.
     const mayBeBack = editsOf(base, theirs).some(({ from, to, items }) => items.length < to - from || items.some((item) => old(item) > 0));
@@ -68,9 +68,9 @@ function editsOf(base, side) {
         .filter(({ from, to, items }) => from < to || items.length > 0);
     // What has vanished in one place and appeared in another may be one item that was moved and changed.
     const growths = new Set(edits.map(({ from, to, items }) => Math.sign(items.length - (to - from))));
-    const inBase = placesIn(base);
-    const touchesTwin = edits.some(({ from, to }) => base.slice(from, to).some((item) => inBase(item).length > 1));
-    return touchesTwin || (growths.has(-1) && growths.has(1)) ? [{ from: 0, to: base.length, items: side }] : edits;
+    const inBase = indexesIn(base);
+    const touchesDuplicate = edits.some(({ from, to }) => base.slice(from, to).some((item) => inBase(item).length > 1));
+    return touchesDuplicate || (growths.has(-1) && growths.has(1)) ? [{ from: 0, to: base.length, items: side }] : edits;
 }
 
 /**
@@ -78,7 +78,7 @@ function editsOf(base, side) {
  * @param {string[]} base @param {string[]} side
  */
 function keptItems(base, side) {
-    const [inBase, inSide] = [base, side].map(placesIn);
+    const [inBase, inSide] = [base, side].map(indexesIn);
     const kept = [...new Set(base)]
         .filter((item) => inBase(item).length === inSide(item).length)
         .flatMap((item) => inBase(item).map((from, i) => [from, inSide(item)[i]]))
@@ -87,7 +87,7 @@ function keptItems(base, side) {
 }
 
 /** @param {string[]} items */
-function placesIn(items) {
+function indexesIn(items) {
     /** @type {Map<string, number[]>} */
     const places = new Map();
     items.forEach((item, i) => places.get(item)?.push(i) ?? places.set(item, [i]));
@@ -98,7 +98,8 @@ function placesIn(items) {
 export const haveSameOrder = (keys, others) => Boolean(keptItems(keys, others));
 
 /**
- * Returns the keys of both sides in order, as `mergeItems` does. Moves within one stretch collide, and so do two places of a new key.
+ * Returns the merged order with my and with their version of what collides; without a collision, both are the same array.
+ * Overlapping moves collide, and so do two places for one new key.
  * @param {Versions} versions
  */
 export function mergeOrders({ base, mine, theirs }) {

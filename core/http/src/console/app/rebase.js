@@ -169,7 +169,7 @@ async function mergedOrder(change, { back, authors }, values) {
     /** @param {string[]} keys */
     function asChange(keys) {
         const placed = new Set(keys.filter((key) => written.has(key) || (present.has(key) && !isReplaced({ key }))));
-        const order = withPlaces([...placed], [...written], (key) => !placed.has(key));
+        const order = withPlaces([...placed], inItemOrder([...written], [...placed]), (key) => !placed.has(key));
         return { ...change, order, moves: !haveSameOrder([...placed], theirs), collision: undefined };
     }
     const [merged, causes] = [merge(change), undoneBy([change])];
@@ -178,6 +178,19 @@ async function mergedOrder(change, { back, authors }, values) {
     const isKept = change.collision?.isKept && found.length === 0;
     const collision = { causes: [...causes, ...found], theirs: [asChange(other.theirs)], isKept };
     return { ...asChange(merged.mine), collision: collision.causes.length > 0 ? collision : undefined };
+}
+
+/** A list is read with its fields sorted, but a new item must follow the last stored field of the one before. @param {string[]} keys @param {string[]} order */
+function inItemOrder(keys, order) {
+    const ranks = new Map(order.map((key, i) => [key, i]));
+    /** A key without a place stays behind its neighbour. @type {Map<string, {key: string, rank: number}[]>} */
+    const items = new Map();
+    for (const key of keys) {
+        const name = /^.*?\[\d+]/.exec(key)?.[0] ?? key;
+        const fields = items.get(name) ?? [];
+        items.set(name, [...fields, { key, rank: ranks.get(key) ?? fields.at(-1)?.rank ?? -1 }]);
+    }
+    return [...items.values()].flatMap((fields) => fields.sort((a, b) => a.rank - b.rank).map(({ key }) => key));
 }
 
 /** @param {string[]} keys in their present order @param {Api['Difference']} back */

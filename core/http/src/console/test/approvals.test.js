@@ -468,4 +468,16 @@ describe('required approvals', { timeout: 600_000 }, () => {
         assert.match((await stored(namespace))['flags.search'], /^false/);
         assert.match((await cluster.api(`GET history/${namespace}`)).commits[0].reason, /Too slow \(flag off\)$/);
     });
+
+    test('lets a stale rollback be proposed again', async () => {
+        const { dev } = people;
+        const ns = 'prod/acme/back';
+        const { revision } = await cluster.api(`PUT keys/${ns}/size`, '1');
+        await cluster.api(`PUT keys/${ns}/size`, '2');
+        await proposeWayBack(`rollback?ns=${ns}&to=${revision}`);
+        await cluster.api(`PUT keys/${ns}/size`, '3');
+        await dev.sees(`It rolls ${ns} back to revision ${revision}`, 'has changed since');
+        await dev.click('Start this rollback again');
+        await dev.sees(`Roll ${ns} back to revision ${revision}`);
+    });
 });

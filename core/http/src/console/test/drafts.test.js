@@ -156,6 +156,17 @@ describe('drafts', { timeout: 900_000 }, () => {
         assert.deepEqual(await cluster.keys('appended'), ['y', ...Object.keys(hosts('a', 'b', 'hers', 'his')), 'x']);
     });
 
+    test('puts an appended record behind the whole of theirs', async () => {
+        const route = (i, name) => ({ [`routes[${i}].name`]: name, [`routes[${i}].port`]: '1', [`routes[${i}].hosts[0]`]: name });
+        await store('records', route(0, 'a'));
+        await editText('records', (text) => `${text}  - {name: his, port: 1, hosts: [his]}\n`, 'yaml');
+        await store('records', { ...route(0, 'a'), ...route(1, 'hers') });
+        await bob.click(COMPARE);
+        await bob.sees('accept this');
+        await save();
+        assert.deepEqual(await cluster.keys('records'), Object.keys({ ...route(0, 'a'), ...route(1, 'hers'), ...route(2, 'his') }));
+    });
+
     test('warns only while the draft undoes their change', async () => {
         await store('ended', hosts('a', 'b'));
         await editText('ended', asText(hosts('a', 'his')));
