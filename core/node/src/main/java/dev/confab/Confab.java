@@ -146,6 +146,9 @@ public final class Confab implements AutoCloseable {
         if (options.requiresEvidence()) {
             instance.requireEvidence();
         }
+        if (options.httpApi() != null) { // its callers may read anything
+            instance.reads().views().noteOpened(LayeredViews.ANY_LAYERS);
+        }
         this.frontEnds = frontEnds;
         this.closer = new Closer(options.node(), instance.threads(), this::closeParts);
         if (frontEnds != null) {
@@ -225,11 +228,7 @@ public final class Confab implements AutoCloseable {
         FrontEnds frontEnds = FrontEnds.load();
         try {
             frontEnds.listen(options.statusPage(), options.httpApi());
-            Node node = startNode.apply(options.node());
-            if (options.httpApi() != null) { // its callers may read anything
-                node.reads().views().noteOpened(LayeredViews.ANY_LAYERS);
-            }
-            return new Confab(options, node, frontEnds);
+            return new Confab(options, startNode.apply(options.node()), frontEnds);
         } catch (RuntimeException | Error e) {
             frontEnds.close();
             throw e;
@@ -732,11 +731,13 @@ public final class Confab implements AutoCloseable {
 
     /** All namespaces as they were at that revision, each read when it is asked for; see {@link ConfigMap#at(long)}. */
     public PastStore at(long revision) {
+        node().reads().views().noteOpened(LayeredViews.ANY_LAYERS);
         return node().decryptor().open(node().history().at(revision));
     }
 
     /** All namespaces as they were at that moment, by the time that is written into each commit. */
     public PastStore at(Instant time) {
+        node().reads().views().noteOpened(LayeredViews.ANY_LAYERS);
         return node().decryptor().open(node().history().at(time));
     }
 

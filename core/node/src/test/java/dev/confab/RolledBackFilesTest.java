@@ -91,6 +91,7 @@ final class RolledBackFilesTest {
         publishTwoReleases();
         String address = FreePorts.address();
         start("us-1", ConfabOptions.builder().listen(address).advertise(network.relay("us-1", address)));
+        node("us-1").map("billing");
         Surveys surveys = NodeAccess.CONFAB.get().node(node(SERVER)).surveys();
         await().atMost(PATIENCE)
                 .until(() -> !surveys.reportedLayers(List.of("us-1")).join().isEmpty());

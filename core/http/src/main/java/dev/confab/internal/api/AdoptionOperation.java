@@ -91,9 +91,12 @@ final class AdoptionOperation {
                 view(clients, restarts));
     }
 
-    /** Whether one of the revisions changed a layer. */
+    /** Whether one of the revisions changed a layer. A full list may have been cut off, so then all layers count. */
     static Predicate<String> touched(Call call) {
-        return AdoptionSurvey.touchedBy(call.node().replica(), revisions(call));
+        List<Long> revisions = revisions(call);
+        return revisions.stream()
+                .map(revision -> AdoptionSurvey.touchedOrTriedBy(call.node().replica(), revision))
+                .reduce(layer -> revisions.size() == Write.REVISIONS_MAX, Predicate::or);
     }
 
     /** The names of the nodes and clients that reject it. */

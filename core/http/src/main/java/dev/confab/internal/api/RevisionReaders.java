@@ -3,6 +3,7 @@ package dev.confab.internal.api;
 import dev.confab.access.Grant;
 import dev.confab.internal.api.message.NodeMessages.AdoptionView;
 import dev.confab.internal.usage.KnownClient;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,12 +30,10 @@ final class RevisionReaders {
                         .surveys()
                         .layersOf(Set.copyOf(adoption.applied()), readable)
                         .join();
-        List<String> silentNodes = Stream.concat(
-                        adoption.silent().stream(), adoption.vanished().orElse(List.of()).stream())
-                .toList();
-        this.layersOfSilentNodes = LabelledLayers.of(call, silentNodes);
-        layersOfSilentNodes.putAll(
-                call.node().surveys().reportedLayers(silentNodes).join());
+        Set<String> silent = new HashSet<>(adoption.silent());
+        adoption.vanished().ifPresent(silent::addAll);
+        this.layersOfSilentNodes = LabelledLayers.of(call, silent);
+        layersOfSilentNodes.putAll(call.node().surveys().reportedLayers(silent).join());
         this.isTouched = AdoptionOperation.touched(call);
         this.silentClients = adoption.clients().isEmpty()
                 ? Set.of()

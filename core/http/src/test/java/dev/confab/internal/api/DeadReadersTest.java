@@ -19,12 +19,16 @@ import dev.confab.internal.api.message.UptakeView.Row;
 import dev.confab.internal.node.NodeAccess;
 import dev.confab.internal.node.Surveys;
 import dev.confab.rollout.Adoption;
+import dev.confab.rollout.Audience;
+import dev.confab.rollout.Step;
 import dev.confab.testing.Members;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +64,10 @@ final class DeadReadersTest {
                 .listen(voterAddress)
                 .advertise(seed)
                 .dataDirectory(home.resolve("voter")));
+        start(follower("us-starting"));
+        Confab past = start(follower("us-past"));
+        past.map("prod/initech");
+        past.at(past.sync().join()).map(WEB);
         start(follower("us-plain")).map("prod/acme");
         start(follower("us-added")).layered("prod", "initech").withLayers("prod/initech", ADDED, "prod", "global");
         start(follower("us-unknown").httpApi(ServedCluster.api(home, FreePorts.port())));
@@ -79,10 +87,10 @@ final class DeadReadersTest {
 
         // then
         Adoption adoption = waiting.join();
-        assertThat(adoption.silent()).containsExactly("us-plain", "us-unknown");
+        assertThat(adoption.silent()).containsExactly("us-past", "us-plain", "us-starting", "us-unknown");
 
         // when they have vanished
-        await().atMost(PATIENCE).until(() -> voter.vanishedNodes().size() == 3);
+        await().atMost(PATIENCE).until(() -> voter.vanishedNodes().size() == 5);
         HttpApi api = ServedCluster.api(home, port)
                 .token(
                         "globex",
@@ -90,18 +98,29 @@ final class DeadReadersTest {
                         Right.WRITE,
                         "prod/globex");
         Confab serving = start(follower("eu-api").httpApi(api));
-        await().atMost(PATIENCE).until(() -> serving.vanishedNodes().size() == 3);
+        await().atMost(PATIENCE).until(() -> serving.vanishedNodes().size() == 5);
         long added = serving.map(ADDED).put("size", "1").join().revision();
         long web = serving.map(WEB).put("size", "1").join().revision();
+        String rollout = serving.rollout()
+                .put(ADDED, "size", "2")
+                .to(Audience.requests().label("tier", "beta"))
+                .steps(Step.percent(100))
+                .start()
+                .join();
+        long abort = serving.rollout(rollout).abort().join().revision();
+        long[] fullList =
+                LongStream.generate(() -> web).limit(Write.REVISIONS_MAX).toArray();
 
         // then
-        assertThat(vanished(acme)).containsExactly("us-plain", "us-unknown");
-        assertThat(vanished(added)).containsExactly("us-added", "us-unknown");
-        assertThat(vanished(web)).containsExactly("us-unknown");
+        assertThat(vanished(acme)).containsExactly("us-past", "us-plain", "us-starting", "us-unknown");
+        assertThat(vanished(added)).containsExactly("us-added", "us-past", "us-starting", "us-unknown");
+        assertThat(vanished(web)).containsExactly("us-past", "us-starting", "us-unknown");
+        assertThat(vanished(abort)).isEqualTo(vanished(added));
+        assertThat(vanished(fullList)).hasSize(5);
         assertThat(arrival(admin, ADDED, added).rows())
                 .extracting(Row::application)
                 .containsExactly("us-added");
-        assertThat(arrival(admin, WEB, web).notes().toString()).contains("whether us-unknown");
+        assertThat(arrival(admin, WEB, web).notes().toString()).contains("whether us-past, us-starting, us-unknown");
         UptakeView saved = arrival(globex, WEB, web);
         assertThat(saved.notes()).extracting(Note::tone).containsExactly("good", "warn");
         assertThat(saved.toString()).contains("Applied by 1 of 1 node.").doesNotContain("us-");
@@ -111,8 +130,10 @@ final class DeadReadersTest {
         assertThat(living.get("size")).contains("1");
     }
 
-    private List<String> vanished(long revision) {
-        return admin.send("GET adoption?revision=" + revision)
+    private List<String> vanished(long... revisions) {
+        return admin.send(LongStream.of(revisions)
+                        .mapToObj(revision -> "revision=" + revision)
+                        .collect(Collectors.joining("&", "GET adoption?", "")))
                 .is("200")
                 .json()
                 .as(AdoptionView.class)

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 
 /** Asks every application whether the nodes with other files of a source than the asker's have closed in order. Thread-safe. */
 public final class SourceSurvey {
@@ -58,31 +59,25 @@ public final class SourceSurvey {
     public CompletableFuture<Optional<String>> ask(String source, String content, String publisher) {
         Query query = new Query(
                 SUBJECT, out -> out.writeString(source).writeString(content).writeString(publisher));
+        Executor loop = context.threads().loop();
         return CompletableFuture.completedFuture(context.gossip().applications())
-                .thenComposeAsync(
-                        nodes -> survey.ask(nodes, query.twice(), SourceSurvey::decode),
-                        context.threads().loop())
-                .thenComposeAsync(
-                        replies -> {
-                            Set<String> dead = new TreeSet<>();
-                            replies.byName().values().forEach(answer -> dead.addAll(answer.dead()));
-                            return reported.nonReaders(dead, (SOURCE + source)::equals)
-                                    .thenApply(unrelated -> {
-                                        unrelated.forEach(dead::remove);
-                                        return dead.stream()
-                                                .map(
-                                                        name -> name
-                                                                + " stopped answering without closing, and may have the later files")
-                                                .findFirst()
-                                                .or(() -> doubt(replies, publisher));
-                                    });
-                        },
-                        context.threads().loop());
+                .thenComposeAsync(nodes -> survey.ask(nodes, query.twice(), SourceSurvey::decode), loop)
+                .thenComposeAsync(replies -> doubt(replies, source, publisher), loop);
+    }
+
+    private CompletableFuture<Optional<String>> doubt(Replies<Answer> replies, String source, String publisher) {
+        Set<String> dead = new TreeSet<>();
+        replies.byName().values().forEach(answer -> dead.addAll(answer.dead()));
+        return reported.nonReaders(dead, (SOURCE + source)::equals)
+                .thenApply(unrelated -> dead.stream()
+                        .filter(name -> !unrelated.contains(name))
+                        .findFirst()
+                        .map(name -> name + " stopped answering without closing, and may have the later files")
+                        .or(() -> doubt(replies, publisher)));
     }
 
     private byte[] answer(String source, String content, String publisher) {
         String self = context.options().node().name();
-        String doubt = "";
         List<String> dead = new ArrayList<>();
         boolean sawClose = self.equals(publisher);
         for (MemberView row : context.gossip().members().values()) {
@@ -92,11 +87,9 @@ public final class SourceSurvey {
                 dead.add(member.id().name());
             }
         }
-        if (own.stream().anyMatch(each -> each.mayHaveOtherThan(source, content))) {
-            doubt = self + " may still have the later files";
-        }
+        boolean mayHaveLater = own.stream().anyMatch(each -> each.mayHaveOtherThan(source, content));
         return WireWriter.create()
-                .writeString(doubt)
+                .writeString(mayHaveLater ? self + " may still have the later files" : "")
                 .writeBoolean(sawClose)
                 .writeList(dead, WireWriter::writeString)
                 .toBytes();
@@ -108,16 +101,15 @@ public final class SourceSurvey {
     }
 
     private static Optional<String> doubt(Replies<Answer> replies, String publisher) {
-        boolean sawClose = false;
         for (Answer answer : replies.byName().values()) {
             if (!answer.doubt().isEmpty()) {
                 return Optional.of(answer.doubt());
             }
-            sawClose |= answer.sawPublisherClose();
         }
         if (!replies.silentNames().isEmpty()) {
             return Optional.of(replies.silentNames().get(0) + " does not answer, or runs release 1.1.0");
         }
+        boolean sawClose = replies.byName().values().stream().anyMatch(Answer::sawPublisherClose);
         return sawClose ? Optional.empty() : Optional.of("no node saw " + publisher + " close, which published last");
     }
 

@@ -135,7 +135,7 @@ public final class Surveys {
     }
 
     /** See {@link ReportedLayers#nonReaders}. */
-    public CompletableFuture<List<String>> nonReaders(Collection<String> nodes, Predicate<String> isLayer) {
+    public CompletableFuture<Set<String>> nonReaders(Collection<String> nodes, Predicate<String> isLayer) {
         return onLoop(() -> reported.nonReaders(nodes, isLayer));
     }
 

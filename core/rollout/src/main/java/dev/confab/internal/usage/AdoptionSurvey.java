@@ -79,29 +79,31 @@ public final class AdoptionSurvey {
     }
 
     private String rejection(long revision) {
-        List<Change> changes = context.replica()
-                .commit(revision)
-                .map(recent -> recent.commit().changes())
-                .orElse(List.of());
-        return RejectedRevision.find(reads, revision, changes)
+        return RejectedRevision.find(reads, revision, changesOf(context.replica(), revision))
                 .map(RejectedRevision::reason)
                 .orElse("");
     }
 
-    /** Whether one of those revisions changed a layer. Without the commit, any later change counts too. Thread-safe. */
-    public static Predicate<String> touchedBy(Replica replica, List<Long> revisions) {
+    /** Empty if the replica does not have the commit. */
+    static List<Change> changesOf(Replica replica, long revision) {
+        return replica.commit(revision).map(recent -> recent.commit().changes()).orElse(List.of());
+    }
+
+    /** Whether that revision changed a layer or its order. Without the commit, any later change counts too. Thread-safe. */
+    static Predicate<String> touchedBy(Replica replica, long revision) {
         State state = replica.state();
-        Predicate<String> isChanged = namespace -> false;
-        for (long revision : revisions) {
-            Set<String> changed = new HashSet<>();
-            replica.commit(revision)
-                    .ifPresent(recent -> recent.commit().changes().forEach(one -> changed.add(one.namespace())));
-            isChanged = isChanged.or(name -> changed.isEmpty()
-                    ? state.revision() < revision || state.namespace(name).revision() >= revision
-                    : changed.contains(name));
-        }
-        Predicate<String> result = isChanged;
-        return layer -> result.test(layer) || result.test(SystemNamespaces.order(layer));
+        Set<String> changed = new HashSet<>();
+        changesOf(replica, revision).forEach(change -> changed.add(change.namespace()));
+        Predicate<String> isChanged = changed.isEmpty()
+                ? name -> state.revision() < revision || state.namespace(name).revision() >= revision
+                : changed::contains;
+        return isChanged.or(layer -> isChanged.test(SystemNamespaces.order(layer)));
+    }
+
+    /** As {@link #touchedBy}, or its candidates: a node that misses the end of a rollout keeps them. */
+    public static Predicate<String> touchedOrTriedBy(Replica replica, long revision) {
+        Predicate<String> isTouched = touchedBy(replica, revision);
+        return isTouched.or(layer -> isTouched.test(SystemNamespaces.candidates(layer)));
     }
 
     /** See {@code Confab.awaitApplied}. Leaves out the clients that are not wanted. */
@@ -156,11 +158,7 @@ public final class AdoptionSurvey {
                     .filter(node -> asksAll || awaited.contains(node.member().id()))
                     .toList();
             survey.ask(nodes, query, (node, answer) -> awaited.contains(node) && onAnswer(node, answer))
-                    .thenCompose(replies -> {
-                        pending.retainAll(replies.byNode().keySet());
-                        awaited.removeIf(node -> stateOf(node) == MemberState.LEFT);
-                        return dropFailedNonReaders();
-                    })
+                    .thenCompose(replies -> dropGone(replies.byNode().keySet()))
                     .thenCompose(dropped -> {
                         boolean areNodesSettled = isReached() || awaited.isEmpty();
                         return askClients(pause.equals(PAUSE_MIN))
@@ -223,15 +221,14 @@ public final class AdoptionSurvey {
             return view == null ? MemberState.DEAD : view.member().state();
         }
 
-        /** A node that is merely slow stays awaited, since it may be about to open one of the layers. */
-        private CompletableFuture<Void> dropFailedNonReaders() {
-            List<String> failed = awaited(false).stream()
-                    .filter(node -> stateOf(PeerId.of(node)) != MemberState.ALIVE)
-                    .toList();
-            return failed.isEmpty()
-                    ? CompletableFuture.completedFuture(null)
-                    : reported.nonReaders(failed, touchedBy(context.replica(), List.of(revision)))
-                            .thenAccept(names -> awaited.removeIf(node -> names.contains(node.name())));
+        /** Drops nodes that left, and failed ones that read no changed layer. A slow one stays, since it may be about to open one. */
+        private CompletableFuture<Void> dropGone(Set<PeerId> answered) {
+            pending.retainAll(answered);
+            awaited.removeIf(node -> stateOf(node) == MemberState.LEFT);
+            List<String> failed = new ArrayList<>(awaited(false));
+            failed.removeIf(node -> stateOf(PeerId.of(node)) == MemberState.ALIVE);
+            return reported.nonReaders(failed, touchedOrTriedBy(context.replica(), revision))
+                    .thenAccept(names -> awaited.removeIf(node -> names.contains(node.name())));
         }
 
         private boolean isReached() {

@@ -41,9 +41,8 @@ final class ClientAdoption {
         this.revision = revision;
         this.state = replica.state();
         if (!found.all().isEmpty()) {
-            replica.commit(revision)
-                    .ifPresent(recent -> recent.commit().changes().forEach(this::addChange));
-            Predicate<String> isTouched = AdoptionSurvey.touchedBy(replica, List.of(revision));
+            AdoptionSurvey.changesOf(replica, revision).forEach(this::addChange);
+            Predicate<String> isTouched = AdoptionSurvey.touchedBy(replica, revision);
             found.all().stream()
                     .filter(client -> client.layers().stream().anyMatch(isTouched))
                     .forEach(this::add);

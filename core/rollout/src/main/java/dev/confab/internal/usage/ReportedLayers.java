@@ -11,13 +11,17 @@ import dev.confab.internal.gossip.wire.WireReader;
 import dev.confab.internal.gossip.wire.WireWriter;
 import dev.confab.internal.replica.LayeredViews;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * What nodes that no longer answer have read. Each application reports its {@linkplain LayeredViews#opened lists of layers} to the voters
@@ -28,19 +32,32 @@ public final class ReportedLayers implements Steppable {
     private static final String REPORT = "layers.report";
     private static final String LOOKUP = "layers.reported";
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final NodeContext context;
     private final LayeredViews views;
     private final Survey survey;
-    private final Map<String, Report> reports = new ConcurrentHashMap<>(); // also used on the transport's thread
-    private List<Object> sent = List.of();
-    private boolean isConfirmed;
-    private long sentNanos;
+    private final Map<PeerId, Report> reports = new ConcurrentHashMap<>(); // also used on the transport's thread
+    private final Map<PeerId, Delivery> deliveries = new HashMap<>(); // by voter
     private long checkedNanos = System.nanoTime();
 
-    /** It counts only for that incarnation, since the node may have restarted with other layers. */
-    private record Report(PeerId node, long incarnation, List<List<String>> lists) {}
+    private record Report(PeerId node, long incarnation, List<List<String>> lists) {
+        static Report read(WireReader in) {
+            return new Report(PeerId.of(in.readString(in.remaining())), in.readLong(), NodeLayerSurvey.readLists(in));
+        }
+
+        void write(WireWriter out) {
+            out.writeString(node.name()).writeLong(incarnation).writeRaw(LayerSurvey.encode(lists));
+        }
+
+        /** Keeps the later of two reports. Within one incarnation, lists are only added. */
+        void addTo(Map<PeerId, Report> reports) {
+            Comparator<Report> byAge = Comparator.comparingLong(Report::incarnation);
+            reports.merge(node, this, BinaryOperator.maxBy(byAge.thenComparingInt(one -> one.lists.size())));
+        }
+    }
+
+    /** Which report went to which incarnation of a voter, and when it is sent again. */
+    private record Delivery(List<Object> news, long sentNanos, long pauseNanos) {}
 
     /** Also answers other nodes. */
     public ReportedLayers(NodeContext context, LayeredViews views, Survey survey) {
@@ -48,8 +65,7 @@ public final class ReportedLayers implements Steppable {
         this.views = views;
         this.survey = survey;
         survey.answer(REPORT, in -> {
-            String name = in.readString(in.remaining());
-            reports.put(name, new Report(PeerId.of(name), in.readLong(), NodeLayerSurvey.readLists(in)));
+            Report.read(in).addTo(reports);
             return CompletableFuture.completedFuture(new byte[0]);
         });
         survey.answer(LOOKUP, in -> CompletableFuture.completedFuture(lookUp(NodeLayerSurvey.readNames(in))));
@@ -66,89 +82,82 @@ public final class ReportedLayers implements Steppable {
     public void onTick() {
         if (System.nanoTime() - checkedNanos >= CHECK_NANOS) {
             checkedNanos = System.nanoTime();
-            reports.values().removeIf(report -> !context.gossip().members().containsKey(report.node()));
+            reports.keySet().retainAll(context.gossip().members().keySet());
+            deliveries.keySet().retainAll(context.gossip().members().keySet());
             report();
         }
     }
 
+    /** A node that has opened nothing reports nothing: it may be starting. */
     private void report() {
         Member self = context.gossip().self();
-        List<MemberView> voters = voters(voter -> !voter.equals(self.id()));
-        List<List<String>> lists = views.opened();
-        List<Object> news =
-                List.of(self, lists, voters.stream().map(MemberView::member).toList());
-        boolean isDue = !news.equals(sent) || (!isConfirmed && System.nanoTime() - sentNanos >= RETRY_NANOS);
-        if (isDue && self.nodeMetadata().isApplication()) {
-            sent = news;
-            sentNanos = System.nanoTime();
-            isConfirmed = false;
-            Query query = new Query(
-                    REPORT,
-                    out -> out.writeString(self.id().name())
-                            .writeLong(self.incarnation())
-                            .writeRaw(LayerSurvey.encode(lists)));
-            var unused = survey.ask(voters, query.twice(), (voter, answer) -> true)
-                    .thenAccept(replies -> isConfirmed =
-                            news.equals(sent) && replies.silentNames().isEmpty());
+        Report own = new Report(self.id(), self.incarnation(), views.opened());
+        if (!own.lists().isEmpty() && self.nodeMetadata().isApplication()) {
+            voters(List.of(self.id().name())).forEach(voter -> deliver(own, voter));
+        }
+    }
+
+    /** The pause doubles with each attempt, since a voter of an earlier release never answers. */
+    private void deliver(Report own, MemberView voter) {
+        PeerId id = voter.member().id();
+        List<Object> news = List.of(own, voter.member().incarnation());
+        Delivery last = deliveries.get(id);
+        long pause = last != null && last.news().equals(news) ? last.pauseNanos() : 0;
+        if (last == null || System.nanoTime() - last.sentNanos() >= pause) {
+            Delivery sent = new Delivery(news, System.nanoTime(), 2 * pause + CHECK_NANOS);
+            Delivery confirmed = new Delivery(news, sent.sentNanos(), Long.MAX_VALUE);
+            Query query = new Query(REPORT, own::write);
+            deliveries.put(id, sent);
+            var unused = survey.ask(List.of(voter), query, (node, answer) -> deliveries.replace(id, sent, confirmed));
         }
     }
 
     /** With this node, and with the leader, of whose vote a new node may not have heard yet. */
-    private List<MemberView> voters(Predicate<PeerId> isWanted) {
+    private List<MemberView> voters(Collection<String> except) {
         PeerId self = context.gossip().self().id();
-        PeerId leader = context.route().confirmedLeader().orElse(self);
+        List<PeerId> also = List.of(self, context.route().confirmedLeader().orElse(self));
         return context.gossip().applications().stream()
-                .filter(node -> node.isVoter()
-                        || List.of(self, leader).contains(node.member().id()))
-                .filter(node -> isWanted.test(node.member().id()))
+                .filter(node -> node.isVoter() || also.contains(node.member().id()))
+                .filter(node -> !except.contains(node.member().id().name()))
                 .toList();
     }
 
     private byte[] lookUp(List<String> nodes) {
         WireWriter out = WireWriter.create();
-        for (String name : nodes) {
-            Report report = reports.get(name);
-            List<List<String>> lists = report != null && isCurrent(report) ? report.lists() : null;
-            out.writeBoolean(lists != null).writeRaw(LayerSurvey.encode(lists != null ? lists : List.of()));
-        }
+        nodes.stream()
+                .map(name -> reports.get(PeerId.of(name)))
+                .filter(report -> report != null && isCurrent(report))
+                .forEach(report -> report.write(out));
         return out.toBytes();
     }
 
+    /** False if the node may have restarted with other layers. Voter and asker both check, since either may have missed that. */
     private boolean isCurrent(Report report) {
         MemberView node = context.gossip().members().get(report.node());
-        return node != null && node.member().incarnation() == report.incarnation();
+        return node == null || node.member().incarnation() <= report.incarnation();
     }
 
     /** Completes with the lists that those nodes reported, each with its highest layer first. A node whose lists are unknown is missing. */
     public CompletableFuture<Map<String, List<List<String>>>> ask(Collection<String> nodes) {
-        List<String> names = List.copyOf(nodes);
-        Map<String, List<List<String>>> found = new HashMap<>();
-        Query query = new Query(LOOKUP, out -> out.writeList(names, WireWriter::writeString));
-        List<MemberView> voters = names.isEmpty() ? List.of() : voters(voter -> !names.contains(voter.name()));
-        return survey.ask(voters, query, (voter, answer) -> {
-                    WireReader in = WireReader.of(answer);
-                    for (String name : names) {
-                        boolean isKnown = in.readBoolean();
-                        List<List<String>> lists = NodeLayerSurvey.readLists(in);
-                        if (isKnown) { // lists are only added, and a voter may have missed the last report
-                            found.merge(name, lists, (one, other) -> one.size() > other.size() ? one : other);
-                        }
+        Query query = new Query(LOOKUP, out -> out.writeList(List.copyOf(nodes), WireWriter::writeString));
+        Map<PeerId, Report> latest = new HashMap<>();
+        return survey.ask(nodes.isEmpty() ? List.of() : voters(nodes), query, (voter, answer) -> {
+                    for (WireReader in = WireReader.of(answer); in.remaining() > 0; ) {
+                        Report.read(in).addTo(latest);
                     }
                     return true;
                 })
-                .thenApply(replies -> {
-                    found.values().removeIf(lists -> lists.contains(LayeredViews.ANY_LAYERS));
-                    return found;
-                });
+                .thenApply(replies -> latest.values().stream()
+                        .filter(report -> isCurrent(report) && !report.lists().contains(LayeredViews.ANY_LAYERS))
+                        .collect(Collectors.toMap(report -> report.node().name(), Report::lists)));
     }
 
     /** Completes with those of the nodes that are known to read none of the layers that pass the test. */
-    public CompletableFuture<List<String>> nonReaders(Collection<String> nodes, Predicate<String> isLayer) {
-        return ask(nodes)
-                .thenApply(found -> found.keySet().stream()
-                        .filter(node -> found.getOrDefault(node, List.of()).stream()
-                                .flatMap(List::stream)
-                                .noneMatch(isLayer))
-                        .toList());
+    public CompletableFuture<Set<String>> nonReaders(Collection<String> nodes, Predicate<String> isLayer) {
+        return ask(nodes).thenApply(found -> {
+            found.values()
+                    .removeIf(lists -> lists.stream().flatMap(List::stream).anyMatch(isLayer));
+            return found.keySet();
+        });
     }
 }
