@@ -64,7 +64,7 @@ spec:
             - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
             - {name: CONFAB_LISTEN, value: "$(POD_IP):7600"}
             - {name: CONFAB_STATUS_PAGE, value: "0.0.0.0:7680"}
-            - {name: CONFAB_JAVA_OPTS, value: "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"}   # as measured; see docs/guide/sizing.md#heap
+            - {name: CONFAB_JAVA_OPTS, value: "-Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1"}   # as measured; see docs/guide/deploy.md#heap
           ports:
             - {name: confab, containerPort: 7600}
             - {name: confab-status, containerPort: 7680}

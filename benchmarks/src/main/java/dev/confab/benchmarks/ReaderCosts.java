@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 final class ReaderCosts implements Harness {
 
-    /** What docs/guide/sizing.md#heap plans for these values. A node that runs out of it ends, and fails the run. */
+    /** What docs/guide/deploy.md#heap plans for these values. A node that runs out of it ends, and fails the run. */
     private static final Map<Kind, Integer> PLANNED_MIB =
             Map.of(Kind.VOTER, 76, Kind.FOLLOWER, 136, Kind.ON_DEMAND, 40);
 

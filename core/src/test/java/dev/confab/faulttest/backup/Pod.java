@@ -20,7 +20,7 @@ public final class Pod implements AutoCloseable {
     public record Template(
             Path home, String backups, int historyMib, Duration closeWithin, Map<String, String> environment) {
 
-        /** By the table in {@code docs/guide/sizing.md}: the node, 200 kB of values, and the history's index. */
+        /** By the table in {@code docs/guide/deploy.md}: the node, 200 kB of values, and the history's index. */
         int heapMib() {
             return 56 + 1 + historyMib / 4;
         }

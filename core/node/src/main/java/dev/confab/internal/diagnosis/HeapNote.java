@@ -6,7 +6,7 @@ import dev.confab.internal.state.State;
 import dev.confab.internal.text.Log;
 import java.util.Optional;
 
-/** Compares the heap with the table in docs/guide/sizing.md#heap. */
+/** Compares the heap with the table in docs/guide/deploy.md#heap. */
 public final class HeapNote {
 
     private static final Log log = Log.of(HeapNote.class);

@@ -22,7 +22,7 @@ final class HeapNoteTest {
         }
         State state = new State(State.EMPTY.head(), State.EMPTY.time(), State.EMPTY.settings(), namespaces, 2 << 20);
 
-        assertThat(Path.of("../../docs/guide/sizing.md"))
+        assertThat(Path.of("../../docs/guide/deploy.md"))
                 .content(StandardCharsets.UTF_8)
                 .contains(
                         "| 36 MiB |",
