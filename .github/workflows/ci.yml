@@ -49,7 +49,7 @@ jobs:
           distribution: graalvm-community
           java-version: 25
           set-java-home: false
-      - run: .ci/run --all
+      - run: FIRST_SEED=$(shuf -i 1000-1000000000 -n 1) .ci/run --all
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
       - uses: actions/upload-artifact@v7
         if: failure()

@@ -6,6 +6,7 @@ import { Cluster } from './cluster.js';
 import { Person, startBrowser } from './person.js';
 import { RandomEditor } from './random-editor.js';
 
+const FIRST_SEED = Number(process.env.FIRST_SEED ?? 1);
 const SEEDS = Number(process.env.CONSOLE_SEEDS ?? 3);
 const cluster = new Cluster();
 let browser;
@@ -38,7 +39,7 @@ describe('editing', { timeout: 1_800_000 }, () => {
 
     after(() => Promise.all([browser?.close(), cluster.stop()]));
 
-    for (let seed = 1; seed <= SEEDS; seed++) {
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
         test(`keeps the rule through random steps, with the seed ${seed}`, () => new RandomEditor(person, cluster, seed).run(12));
     }
 

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { keepsTheirs, mergeItems, mergeOrders } from '../app/merge.js';
 import { LIST_EDITS, ORDER_EDITS, RandomEdits, assertChosen, assertMerged, textOf } from './random-edits.js';
 
+const FIRST_SEED = Number(process.env.FIRST_SEED ?? 1);
 const SEEDS = Number(process.env.CONSOLE_MERGE_SEEDS ?? 3000);
 
 const words = (text) => text.split(' ').filter(Boolean);
@@ -58,7 +59,7 @@ test('knows when a list has their change again', () => {
 
 /** Calls that with each seed and a list. A failure names the seed. */
 function forEachSeed(check) {
-    for (let seed = 1; seed <= SEEDS; seed++) {
+    for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
         const random = new RandomEdits(seed);
         random.repeats = random.pick([true, false]);
         try {

@@ -5,7 +5,7 @@ import { after, before, describe, test } from 'node:test';
 import { Cluster } from './cluster.js';
 import { LIST_EDITS, ORDER_EDITS, RandomEdits, assertChosen, assertMerged } from './random-edits.js';
 
-const FIRST_SEED = Number(process.env.CONSOLE_FIRST_SEED ?? 1);
+const FIRST_SEED = Number(process.env.FIRST_SEED ?? 1);
 const SEEDS = Number(process.env.CONSOLE_DRAFT_SEEDS ?? 100);
 const VALUES = ['size', 'mode'];
 const PARTS = [...VALUES, 'hosts', 'routes', 'paths'];
@@ -211,7 +211,7 @@ describe('two users', { timeout: 900_000 }, () => {
 
     test(`lose no change without a name, with the seeds ${FIRST_SEED} to ${FIRST_SEED + SEEDS - 1}`, async () => {
         for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            await editAtOnce(seed).catch((error) => assert.fail(`CONSOLE_FIRST_SEED=${seed}: ${error.stack}`));
+            await editAtOnce(seed).catch((error) => assert.fail(`FIRST_SEED=${seed}: ${error.stack}`));
         }
     });
 });
