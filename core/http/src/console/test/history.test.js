@@ -34,7 +34,7 @@ test('says where a history begins, and that it leaves out the namespaces below',
     await root.click('Show the difference');
     await root.page.waitForURL(/difference\?ns=[^&]+&from=\d+$/);
     await root.open('difference?ns=prod/orders&from=yesterday');
-    await root.sees('prod/orders has no label "yesterday"');
+    await root.sees('prod/orders has no revision label "yesterday"');
 
     await root.open('history?ns=prod/orders');
     await root.page

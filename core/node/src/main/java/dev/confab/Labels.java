@@ -130,7 +130,7 @@ final class Labels {
     /** A name that is a number would be taken for a revision. */
     private static String requireName(String name) {
         if (!name.matches("[A-Za-z0-9._/+-]{1," + NAME_CHARS_MAX + "}") || name.matches("[0-9]+")) {
-            throw new IllegalArgumentException("a label must have 1 to " + NAME_CHARS_MAX
+            throw new IllegalArgumentException("a revision label must have 1 to " + NAME_CHARS_MAX
                     + " letters a to z or A to Z, digits, and . - _ / + and must not be a number, was \"" + name
                     + "\"");
         }

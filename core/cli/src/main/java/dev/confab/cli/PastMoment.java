@@ -61,7 +61,7 @@ public final class PastMoment {
         Long revision = cluster.labels(namespace).labels().get(text);
         if (revision == null) {
             throw new IllegalArgumentException(
-                    "a moment must be " + SYNTAX + ", but " + namespace + " has no label " + text);
+                    "a moment must be " + SYNTAX + ", but " + namespace + " has no revision label " + text);
         }
         return revision.toString();
     }

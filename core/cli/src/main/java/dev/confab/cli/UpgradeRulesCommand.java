@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(
         description = {
             "Raises the cluster's protocol version. This cannot be undone.",
-            "Releases before 0.5.0 can then no longer vote."
+            "Releases that lack it can then no longer vote."
         },
         footer = "  confab upgrade-rules")
 final class UpgradeRulesCommand extends AdminCommand {

@@ -41,8 +41,8 @@ public record Token(int cluster, long epochCounter, int epochMark, long revision
             requireAlphabet(text.charAt(i), i);
         }
         if (text.length() != LENGTH) {
-            throw new IllegalArgumentException("a token must have " + LENGTH + " characters, had " + text.length()
-                    + "; it was cut or something was added to it");
+            throw new IllegalArgumentException("a position token must have " + LENGTH + " characters, had "
+                    + text.length() + "; it was cut or something was added to it");
         }
         ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
         if (bytes.getInt(CONTENT_BYTES) != checkSum(bytes.array())) {
@@ -75,7 +75,7 @@ public record Token(int cluster, long epochCounter, int epochMark, long revision
         if (!isAllowed) {
             throw new IllegalArgumentException(String.format(
                     Locale.ROOT,
-                    "a token must have letters, digits, - and _ only, had U+%04X at %d",
+                    "a position token must have letters, digits, - and _ only, had U+%04X at %d",
                     (int) found,
                     index));
         }

@@ -51,7 +51,7 @@ public final class ApplyCommand extends WriteCommand {
             names = "--steps",
             split = ",",
             paramLabel = "STEP",
-            description = "Start a rollout instead. Numbers of nodes, shares, then labels: 1,10%%,region=eu.")
+            description = "Start a rollout instead. Numbers of nodes, shares, then node labels: 1,10%%,region=eu.")
     private @Nullable List<String> steps;
 
     @Mixin

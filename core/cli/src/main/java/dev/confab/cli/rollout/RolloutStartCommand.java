@@ -57,7 +57,7 @@ public final class RolloutStartCommand extends NamespaceWriteCommand {
             required = true,
             split = ",",
             paramLabel = "STEP",
-            description = "Required. Numbers of nodes, shares, then labels: 1,10%%,region=eu.")
+            description = "Required. Numbers of nodes, shares, then node labels: 1,10%%,region=eu.")
     private List<String> steps = List.of();
 
     @Mixin

@@ -63,7 +63,7 @@ public final class RollbackCommand extends NamespaceWriteCommand {
         // A label is looked up now, since it may be moved while the question waits.
         String to = Objects.toString(cluster.labels(namespace).labels().get(fixed), fixed);
         if (PastMoment.isDate(to)) {
-            throw new IllegalArgumentException(namespace + " has no label " + to
+            throw new IllegalArgumentException(namespace + " has no revision label " + to
                     + ", and a rollback takes no date without a time; write one as " + to + "T00:00:00Z");
         }
         List<String> named = Stream.concat(keys.stream(), lists.stream().map(ClientLists::whole))

@@ -41,7 +41,7 @@ public final class RulesRaiser {
                 .thenAccept(answers -> {
                     if (answers.get(0).commit() != null) {
                         log.info(
-                                "[{}] raised the cluster's protocol version from {} to {} in revision {}; releases before 0.5.0 can no longer vote",
+                                "[{}] raised the cluster's protocol version from {} to {} in revision {}; releases that lack it can no longer vote",
                                 replica.node(),
                                 stored,
                                 Rules.OLDEST_WRITABLE,

@@ -222,7 +222,7 @@ public final class TokenBarrier implements ReplicaObserver {
 
     private static IllegalArgumentException anothers(Token token) {
         return new IllegalArgumentException(
-                "the token " + token + " is of another cluster than this node; a token is good in its own only");
+                "the position token " + token + " is of another cluster than this node; it is valid only in its own");
     }
 
     private static IndeterminateWriteException superseded(Token token, Token present) {

@@ -114,7 +114,7 @@ final class StoredLabelSnapshots {
             isFull = true;
             log.warn(
                     "[{}] keeps the labelled revision={} of {}, and others as old, no longer than the rest of the history: all labelled"
-                            + " ones may take {} bytes; remove labels, or allow more with ConfabOptions.history(...)",
+                            + " ones may take {} bytes; remove revision labels, or allow more with ConfabOptions.history(...)",
                     node,
                     oldest.revision(),
                     oldest.namespace(),

@@ -254,7 +254,8 @@ final class HistoryOperations {
         }
         Map<String, Long> labels = call.confab().map(namespace).labels();
         return Optional.ofNullable(labels.get(moment))
-                .orElseThrow(() -> new IllegalArgumentException(namespace + " has no label " + JsonObject.quoted(moment)
-                        + "; write a revision or a time" + (labels.isEmpty() ? "" : ", or one of " + labels.keySet())));
+                .orElseThrow(() -> new IllegalArgumentException(namespace + " has no revision label "
+                        + JsonObject.quoted(moment) + "; write a revision or a time"
+                        + (labels.isEmpty() ? "" : ", or one of " + labels.keySet())));
     }
 }

@@ -305,7 +305,7 @@ final class Fetcher {
                     + ", which was continued from backups that lack commits of this client at " + own.head()
                     + "; correct the URL, or " + reset());
         } else if (!answer.isConfirmed(liveWithin)) {
-            throw RequestFailure.unavailable(url + " leads to another history, at " + next.head()
+            throw RequestFailure.unavailable(url + " leads to another timeline, at " + next.head()
                     + ", which no leader confirms; run confab status there");
         }
         historySwitch.enter(url, own, next, ownHistory());

@@ -128,7 +128,7 @@ final class HistorySwitch {
         if (own == OwnHistory.UNCONFIRMED || (own == OwnHistory.SILENT && notGone.isEmpty())) {
             return;
         }
-        String text = url + " leads to another history with the same past, at " + next.head()
+        String text = url + " leads to another timeline with the same past, at " + next.head()
                 + "; this client switches to it once its own has been gone on all URLs for live-within, "
                 + liveWithin.toSeconds() + " s";
         if (own == OwnHistory.LIVE && warnedOf.add(url)) {

@@ -72,8 +72,8 @@ final class NodeNetwork {
         return peer.supportedRules().version() >= Rules.OLDEST_WRITABLE
                 ? Optional.empty()
                 : Optional.of("node " + peer.node() + " at " + peer.advertised()
-                        + " runs a release before 0.5.0, which cannot run beside 1.0 or later; upgrade the cluster to 0.10.0,"
-                        + " 1.0.0 and then 1.1.0 first, or stop all nodes and start the new release on their data");
+                        + " runs a release that is too old to run beside this one; upgrade in steps as docs/reference/earlier-releases.md says,"
+                        + " or stop all nodes and start the new release on their data");
     }
 
     /** What the node says of its disk and its cluster. The nonce changes when a founding is abandoned. */

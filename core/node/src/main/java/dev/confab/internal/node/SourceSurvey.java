@@ -107,7 +107,7 @@ public final class SourceSurvey {
             }
         }
         if (!replies.silentNames().isEmpty()) {
-            return Optional.of(replies.silentNames().get(0) + " does not answer, or runs release 1.1.0");
+            return Optional.of(replies.silentNames().get(0) + " does not answer, or is not upgraded yet");
         }
         boolean sawClose = replies.byName().values().stream().anyMatch(Answer::sawPublisherClose);
         return sawClose ? Optional.empty() : Optional.of("no node saw " + publisher + " close, which published last");

@@ -188,7 +188,7 @@ final class CopyChoice {
 
     private void replace(Backup newer, String newerSource) {
         if (!new Timeline(newer.state()).locate(head()).isReachedOrReplaced()) {
-            throw new IllegalStateException("there are two histories: " + newerSource + " is at "
+            throw new IllegalStateException("there are two timelines: " + newerSource + " is at "
                     + newer.state().head() + ", but lacks revisions of " + source + " at " + head()
                     + ". To keep the latter, name its own backups directory or an empty one, and trust no follower");
         }

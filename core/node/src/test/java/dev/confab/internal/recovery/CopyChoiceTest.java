@@ -98,7 +98,7 @@ final class CopyChoiceTest {
         onCopy.apply(new BatchItem.Whole(Client.founded().request(first)), Client.NOON);
         store(home, 2, Backup.of(onCopy.state()));
 
-        assertThatThrownBy(() -> choice(home).choose(UntrustedCopies.discard())).hasMessageContaining("two histories");
+        assertThatThrownBy(() -> choice(home).choose(UntrustedCopies.discard())).hasMessageContaining("two timelines");
     }
 
     @Test

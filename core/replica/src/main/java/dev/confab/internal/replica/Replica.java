@@ -278,7 +278,7 @@ public final class Replica implements ReplicaView {
         }
         ApplyResult place = placeOf(commit.head(), state.head());
         if (place == ApplyResult.CLASH) {
-            alarm(commit.head(), "another history at that revision or epoch");
+            alarm(commit.head(), "another timeline at that revision or epoch");
         }
         return place;
     }

@@ -22,7 +22,7 @@ final class Wording {
     /** Why a step that names a label cannot pass. */
     static String nobodyFor(Step step) {
         return "no node with " + step
-                + " can try it: there is none in the audience, or its readers are cut off or needed as voters; check the label, or advance by hand";
+                + " can try it: there is none in the audience, or its readers are cut off or needed as voters; check the node label, or advance by hand";
     }
 
     /** For instance {@code node orders-1}. The alias of a client says what it is. */

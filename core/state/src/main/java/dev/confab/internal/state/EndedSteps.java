@@ -94,8 +94,8 @@ public final class EndedSteps {
                 .forEach(old -> changes.put(old, null));
         for (String mark : marks) {
             if (!MARK.matcher(mark).matches()) {
-                throw new IllegalArgumentException(
-                        "an ended step must be named as a plan names it, was " + Escapes.json(mark) + "; plan again");
+                throw new IllegalArgumentException("an ended emergency step must be named as a plan names it, was "
+                        + Escapes.json(mark) + "; plan again");
             }
             changes.put(mark, "");
             present.remove(revisionOf(mark));

@@ -39,7 +39,7 @@ public record NodeMetadata(SortedMap<String, String> labels, boolean isEphemeral
                     + bytes + "; shorten their names and values");
         }
         if (labels.containsKey("")) {
-            throw new IllegalArgumentException("a label must have a name, was \"\"=\"" + labels.get("") + "\"");
+            throw new IllegalArgumentException("a node label must have a name, was \"\"=\"" + labels.get("") + "\"");
         }
     }
 
