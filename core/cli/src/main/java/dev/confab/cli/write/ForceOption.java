@@ -22,7 +22,7 @@ public final class ForceOption {
             paramLabel = "CODES",
             preprocessor = AttachedCodes.class,
             description =
-                    "Overrule the refusals with those codes, as in --force=plaintext, or else all; the history says so.")
+                    "Overrule the refusals with those codes, as in --force=plaintext, or else all. A forced write is marked in the history.")
     private Force force = Force.NONE;
 
     /** Takes codes only after an equals sign, so that a bare {@code --force} may stand before an argument that is no code. */

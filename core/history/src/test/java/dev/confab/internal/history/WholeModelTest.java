@@ -56,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class WholeModelTest {
 
-    /** Each restart reads all commits so far, so many short runs cost less than a long one. */
+    /** Each restart reads all commits so far, so many short runs cost less than a long one. A run goes on until it has reached each situation. */
     private static final int STEPS = 1_250;
 
     private static final List<String> NAMESPACES = List.of("prod/orders", "prod/billing", "test/orders");
@@ -109,7 +109,7 @@ class WholeModelTest {
         history = History.in(directory, NODE, AMPLE, State.EMPTY, WholeModelTest::never);
         send(new Command.Found(new UUID(1, 2), EPOCH, Limits.DEFAULT), new HashMap<>());
 
-        for (int step = 0; step < STEPS; step++) {
+        for (int step = 0; step < STEPS || (step < 10 * STEPS && reached.size() < Situation.values().length); step++) {
             // when
             int kind = random.nextInt(100);
             now = now.plusMillis(random.nextInt(400));
