@@ -1,5 +1,6 @@
 package dev.confab.writemodel;
 
+import static dev.confab.writemodel.Ending.BREAKS_PENDING;
 import static dev.confab.writemodel.Ending.COMMITTED;
 import static dev.confab.writemodel.Ending.INVALID;
 import static dev.confab.writemodel.Ending.UNCHANGED;
@@ -39,8 +40,8 @@ final class Content {
     /** By key, what the expiry of its temporary value restores. */
     private final Map<String, Optional<String>> beneath = new HashMap<>();
 
-    /** The revisions that scheduled a change. */
-    final Set<Long> scheduled = new HashSet<>();
+    /** By the revision that scheduled it, a key and its later text. */
+    final Map<Long, Map.Entry<String, String>> scheduled = new HashMap<>();
 
     /** By the revision of their start. Only the last can be open. */
     final NavigableMap<Long, Candidate> rollouts = new TreeMap<>();
@@ -84,7 +85,7 @@ final class Content {
         copy.ruledKeys.addAll(ruledKeys);
         copy.temporary.putAll(temporary);
         copy.beneath.putAll(beneath);
-        copy.scheduled.addAll(scheduled);
+        copy.scheduled.putAll(scheduled);
         copy.rollouts.putAll(rollouts);
         copy.lastVersions.putAll(lastVersions);
         copy.order = order;
@@ -197,9 +198,19 @@ final class Content {
         ruledKeys.addAll(added);
         for (String key : added) {
             ending = ending.and(abortRolloutOf(key))
-                    .and(values.containsKey(key) ? check(key, values.get(key).text()) : UNCHANGED);
+                    .and(values.containsKey(key) ? check(key, values.get(key).text()) : UNCHANGED)
+                    .and(laterTexts(key).allMatch(text -> text.matches(REGEX)) ? UNCHANGED : BREAKS_PENDING);
         }
         return ending;
+    }
+
+    /** What the key will have if nobody writes again. Expiries are due before all schedules, so no schedule cancels one. */
+    private Stream<String> laterTexts(String key) {
+        return Stream.concat(
+                temporary.containsKey(key) ? beneath.get(key).stream() : Stream.empty(),
+                scheduled.values().stream()
+                        .filter(change -> change.getKey().equals(key))
+                        .map(Map.Entry::getValue));
     }
 
     Optional<Candidate> openRollout() {

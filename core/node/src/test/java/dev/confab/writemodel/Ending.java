@@ -4,6 +4,8 @@ package dev.confab.writemodel;
 enum Ending {
     UNCHANGED,
     COMMITTED,
+    /** The future fails because a scheduled change or an expiry would break a rule. */
+    BREAKS_PENDING,
     /** The future fails because a value breaks a rule. */
     INVALID,
     CONFLICT,

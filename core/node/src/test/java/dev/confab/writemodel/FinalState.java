@@ -50,7 +50,7 @@ final class FinalState {
                 .filteredOn(pending -> pending.namespaces().contains(space.namespace()))
                 .map(Pending::revision)
                 .containsExactlyInAnyOrderElementsOf(
-                        Stream.concat(expected.scheduled.stream(), expected.temporary.values().stream())
+                        Stream.concat(expected.scheduled.keySet().stream(), expected.temporary.values().stream())
                                 .toList());
     }
 

@@ -2,7 +2,9 @@ package dev.confab.writemodel;
 
 import dev.confab.ImportResult;
 import dev.confab.SchemaChange;
+import dev.confab.model.BreakingWriteException;
 import dev.confab.model.ClosedException;
+import dev.confab.model.Finding;
 import dev.confab.model.IndeterminateWriteException;
 import dev.confab.model.InvalidValueException;
 import dev.confab.model.NoQuorumException;
@@ -56,6 +58,9 @@ record Result(Ending ending, OptionalLong revision, String detail) {
     private static Ending endingOf(Throwable failure) {
         if (failure instanceof InvalidValueException) {
             return Ending.INVALID;
+        } else if (failure instanceof BreakingWriteException refusal) {
+            boolean isOfPending = refusal.findings().stream().map(Finding::code).allMatch("pending-change"::equals);
+            return isOfPending ? Ending.BREAKS_PENDING : Ending.UNEXPECTED;
         } else if (failure instanceof RolloutException || failure instanceof IllegalArgumentException) {
             return Ending.REFUSED;
         } else if (failure instanceof IndeterminateWriteException) {

@@ -7,11 +7,15 @@ import dev.confab.model.Pending;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Map;
 
 /** Writes of single keys, now or later. Nothing falls due during the test. */
 final class ValueWrites {
 
-    private static final Duration LATER = Duration.ofDays(1);
+    private static final Duration EXPIRY = Duration.ofDays(1);
+
+    /** After all expiries, so that the order of what is due does not depend on the clock. */
+    private static final Duration DUE = EXPIRY.multipliedBy(2);
 
     private ValueWrites() {}
 
@@ -69,7 +73,7 @@ final class ValueWrites {
         String key = draw.key();
         String text = draw.text();
         return new Write(
-                by -> by.map(draw.namespace).put(key, text, LATER),
+                by -> by.map(draw.namespace).put(key, text, EXPIRY),
                 context -> context.now().putTemporary(key, text));
     }
 
@@ -79,10 +83,10 @@ final class ValueWrites {
         return new Write(
                 by -> by.transaction()
                         .put(draw.namespace, key, text)
-                        .effectiveAt(Instant.now().plus(LATER).truncatedTo(ChronoUnit.MILLIS))
+                        .effectiveAt(Instant.now().plus(DUE).truncatedTo(ChronoUnit.MILLIS))
                         .commit(),
                 context -> {
-                    context.now().scheduled.add(context.now().revision);
+                    context.now().scheduled.put(context.now().revision, Map.entry(key, text));
                     return COMMITTED.and(context.now().check(key, text));
                 });
     }
@@ -94,7 +98,7 @@ final class ValueWrites {
 
     private static Write cancel(Pending pending) {
         return new Write(by -> by.cancel(pending), context -> {
-            boolean wasPending = context.now().scheduled.remove(pending.revision())
+            boolean wasPending = context.now().scheduled.keySet().remove(pending.revision())
                     || context.now().temporary.values().remove(pending.revision());
             return wasPending ? COMMITTED : CONFLICT;
         });
