@@ -69,10 +69,15 @@ final class CheckModelTest {
 
         void run(RandomWrites writes) {
             confab.sealing(RandomWrites.SEALED).to(KEY.publicKey()).join();
-            RandomWrites.LAYERS.forEach(
-                    name -> confab.map(name).put(RandomWrites.marker(name), "0").join());
+            oracle.onState(state(), 0);
+            for (String name : RandomWrites.LAYERS) {
+                confab.map(name).put(RandomWrites.marker(name), "0").join();
+                oracle.onState(state(), 0);
+            }
             for (int i = 0; i < WRITES; i++) {
-                check(writes.next());
+                Write write = writes.next();
+                check(write);
+                oracle.onState(state(), write.target());
             }
         }
 

@@ -39,9 +39,15 @@ final class Oracle {
 
     private final Keyring keyring;
     private final Map<List<String>, String> plaintexts = new HashMap<>();
+    private final Rollbacks rollbacks = new Rollbacks(this::values);
 
     Oracle(Keyring keyring) {
         this.keyring = keyring;
+    }
+
+    /** Is called with each state, in order. */
+    void onState(State state, long rollbackTarget) {
+        rollbacks.onState(state, rollbackTarget);
     }
 
     /**
@@ -64,6 +70,11 @@ final class Oracle {
         List<String> certain = new ArrayList<>();
         List<String> any = new ArrayList<>();
         List<Write.Edit> edits = new ArrayList<>(write.edits());
+        if (write
+                .isImport()) { // it leaves a key alone that a rollback holds, or whose expiry restores the file's value
+            edits.removeIf(edit -> !Objects.equals(
+                    edit.value(), values(committed, edit.namespace()).get(edit.key())));
+        }
         values(committed, APP).forEach((key, value) -> {
             if (key.startsWith(LIST)) {
                 edits.add(new Write.Edit(APP, key, value));
@@ -73,6 +84,7 @@ final class Oracle {
             addHarmOf(edit, write, before, committed, new Harm(certain, any));
         }
         any.addAll(certain);
+        any.addAll(rollbacks.mixturesOf(write));
         List<Fault> ever = without.stream().flatMap(Set::stream).toList();
         for (int i = 0; i < with.size(); i++) {
             for (Fault fault : with.get(i)) {
@@ -97,9 +109,14 @@ final class Oracle {
         if (fault.kind() == Fault.Kind.UNREADABLE) {
             return write.edits().stream().anyMatch(edit -> fault.values().equals(edit.value()));
         }
+        // A flag is judged by the text that it replaces or overrides, so a parent's flag is not judged by a child's
+        // schedule.
+        boolean changesNamespace = fault.kind() == Fault.Kind.SCHEDULED_FLAG
+                ? !before.namespace(name).get(FLAG).equals(after.namespace(name).get(FLAG))
+                : Stream.of(name, SystemNamespaces.schema(name), SystemNamespaces.expiry(name))
+                        .anyMatch(place -> after.namespace(place).revision() > before.revision());
         return write.kind() != Write.Kind.ROLLOUT
-                && (Stream.of(name, SystemNamespaces.schema(name), SystemNamespaces.expiry(name))
-                                .anyMatch(place -> after.namespace(place).revision() > before.revision())
+                && (changesNamespace
                         || ScheduleIndex.pending(after).stream()
                                 .anyMatch(pending -> pending.revision() > before.revision()
                                         && pending.namespaces().contains(name)));

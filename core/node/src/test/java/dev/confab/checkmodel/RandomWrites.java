@@ -205,7 +205,7 @@ final class RandomWrites {
         edits.forEach(edit -> values.put(edit.key(), Objects.requireNonNull(edit.value())));
         long revision = random.nextBoolean() ? state().revision() : -1;
         return new Write(
-                Kind.CHECKED,
+                mode == ImportMode.MERGE ? Kind.MERGE : Kind.REPLACE,
                 "import " + mode + " " + name,
                 edits,
                 by -> revision < 0
@@ -268,7 +268,8 @@ final class RandomWrites {
                 "rollback " + name + " to " + revision,
                 List.of(),
                 by -> by.rollback().namespace(name).to(revision).commit(),
-                by -> by.rollback().namespace(name).to(revision).dryRun().failure()));
+                by -> by.rollback().namespace(name).to(revision).dryRun().failure(),
+                revision));
         if (!confab.pending().isEmpty()) {
             Pending pending = oneOf(confab.pending());
             writes.add(plain(Kind.NEVER_REFUSED, "cancel " + pending.id(), by -> by.cancel(pending)));

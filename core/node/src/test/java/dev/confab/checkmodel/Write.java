@@ -13,20 +13,39 @@ import org.jspecify.annotations.Nullable;
  *
  * @param edits the single keys that it names
  * @param dryRun gives the failure that a dry run predicts; null if this way has none
+ * @param target the revision that a rollback restores; 0 for other writes
  */
 record Write(
         Kind kind,
         String text,
         List<Edit> edits,
         Function<Author, CompletableFuture<?>> call,
-        @Nullable Function<Author, Optional<RuntimeException>> dryRun) {
+        @Nullable Function<Author, Optional<RuntimeException>> dryRun,
+        long target) {
+
+    Write(
+            Kind kind,
+            String text,
+            List<Edit> edits,
+            Function<Author, CompletableFuture<?>> call,
+            @Nullable Function<Author, Optional<RuntimeException>> dryRun) {
+        this(kind, text, edits, call, dryRun, 0);
+    }
 
     enum Kind {
         CHECKED,
+        /** An import that names only its keys. */
+        MERGE,
+        /** An import that names all keys of its namespace. */
+        REPLACE,
         /** Is judged by what its promotion would do. */
         ROLLOUT,
         /** An undo, or the control of a rollout. */
         NEVER_REFUSED
+    }
+
+    boolean isImport() {
+        return kind == Kind.MERGE || kind == Kind.REPLACE;
     }
 
     /** A null value is a removal. */
