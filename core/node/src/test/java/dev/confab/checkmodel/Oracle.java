@@ -144,6 +144,12 @@ final class Oracle {
                     && !items(values(after, edit.namespace())).isEmpty()) {
                 harm.certain().add(edit + " does nothing");
             }
+        } else if (value.startsWith(CIPHERTEXT)) { // also back to its own key, after a forced move
+            before.namespace(edit.namespace()).forEach((other, stored) -> {
+                if (!other.equals(key) && stored.value().equals(value)) {
+                    harm.any().add(edit + " moves the sealed text of " + other);
+                }
+            });
         } else if (key.equals(FLAG)) {
             if (breaksFlag(read(before, edit.namespace(), key), value)) {
                 harm.certain().add(edit + " breaks the flag");
@@ -175,7 +181,6 @@ final class Oracle {
         boolean isSecretOfParent = edit.namespace().equals("prod") && edit.key().equals(RandomWrites.PASSWORD);
         return (edit.namespace().equals(APP) || isSecretOfParent)
                 && !value.isEmpty()
-                && !value.startsWith(CIPHERTEXT)
                 && !value.equals(before.namespace(edit.namespace()).value(edit.key()));
     }
 
