@@ -1,22 +1,12 @@
 package dev.confab.internal.state;
 
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.WeakHashMap;
 import java.util.function.Predicate;
 
-/** Finds the broken lists of a whole store. It reads the keys of a namespace again only after that has changed. Thread-safe. */
+/** Finds the broken lists of a whole store. It reads a list again only after one of its keys has come or gone. Thread-safe. */
 public final class BrokenListSearch {
-
-    /**
-     * By table, a key of each root that has a gap or a conflict. Whether that is a broken list also depends on rules, removed keys and lower
-     * layers, so it is decided anew each time. An entry is removed when its table is garbage collected.
-     */
-    private static final Map<EntryTable, List<String>> suspects = Collections.synchronizedMap(new WeakHashMap<>());
 
     private BrokenListSearch() {}
 
@@ -39,27 +29,23 @@ public final class BrokenListSearch {
                 : List.of();
     }
 
-    /** Holds no lock during the search, so that a large namespace delays no other caller. */
+    /**
+     * Returns a key of each root that has a gap or a conflict. Whether that is a broken list also depends on rules, removed keys and lower
+     * layers, so it is decided anew each time.
+     */
     static List<String> suspects(String name, Namespace namespace) {
-        List<String> known = suspects.get(namespace.values());
-        if (known == null) {
-            known = search(name, namespace);
-            suspects.put(namespace.values(), known);
-        }
-        return known;
+        return namespace.values().listSuspects(keys -> search(name, namespace, keys));
     }
 
-    private static List<String> search(String name, Namespace namespace) {
-        Map<String, String> keyByRoot = new HashMap<>();
-        namespace.values().forEachKey(key -> {
-            if (key.indexOf('[') > 0) {
-                keyByRoot.putIfAbsent(ListKeys.rootOf(key), key);
-            }
-        });
-        keyByRoot
-                .keySet()
-                .removeIf(root ->
-                        ListShape.of(namespace.related(root)).stream().allMatch(shape -> shape.asBroken(name) == null));
-        return List.copyOf(keyByRoot.values());
+    /** Looks at the roots of those keys, which need not exist. */
+    private static List<String> search(String name, Namespace namespace, List<String> keys) {
+        return keys.stream()
+                .map(ListKeys::rootOf)
+                .distinct()
+                .map(namespace::related)
+                .filter(related -> ListShape.of(related).stream().anyMatch(shape -> shape.asBroken(name) != null))
+                .flatMap(related ->
+                        related.stream().filter(key -> key.indexOf('[') > 0).limit(1))
+                .toList();
     }
 }

@@ -11,6 +11,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,9 @@ final class KeyLookupCache {
     /** About as many scans of all keys cost as much as sorting them. */
     static final int SCANS_MAX = 8;
 
+    /** Beyond this many keys to look at, the next search for broken lists reads all keys. */
+    static final int UNSEARCHED_MAX = 256;
+
     private final Map<String, NavigableMap<String, List<String>>> byTop = new ConcurrentHashMap<>();
     private volatile @Nullable RelatedKeys relatedKeys;
     private volatile @Nullable RelatedKeys foldedKeys;
@@ -30,6 +35,10 @@ final class KeyLookupCache {
     private volatile @Nullable Boolean hasBrackets;
     private final AtomicInteger scans = new AtomicInteger();
     private volatile @Nullable List<String> sorted;
+    private volatile @Nullable List<String> listSuspects;
+
+    /** The suspects of an earlier table, and the keys that have come or gone since. */
+    private volatile @Nullable List<String> unsearched;
 
     /**
      * Returns the keys of the table whose uniform forms begin with that prefix, by these forms. The first call costs time in proportion
@@ -97,6 +106,21 @@ final class KeyLookupCache {
         return sorted;
     }
 
+    /** Returns what the search for broken lists finds. It gets a key of each root at which it may find something. */
+    List<String> listSuspects(EntryTable table, UnaryOperator<List<String>> search) {
+        List<String> known = listSuspects;
+        if (known == null) {
+            List<String> keys = unsearched;
+            listSuspects = known = search.apply(
+                    keys != null
+                            ? keys
+                            : table.keys().stream()
+                                    .filter(key -> key.indexOf('[') > 0)
+                                    .toList());
+        }
+        return known;
+    }
+
     /** What is still true when those keys have come or gone. */
     KeyLookupCache after(Set<String> cameOrWent) {
         if (cameOrWent.isEmpty()) {
@@ -112,6 +136,11 @@ final class KeyLookupCache {
         Boolean had = hasBrackets;
         if (had != null) {
             after.hasBrackets = had || cameOrWent.stream().anyMatch(key -> key.indexOf('[') >= 0);
+        }
+        List<String> suspects = listSuspects != null ? listSuspects : unsearched;
+        if (suspects != null && suspects.size() + cameOrWent.size() <= UNSEARCHED_MAX) {
+            after.unsearched =
+                    Stream.concat(suspects.stream(), cameOrWent.stream()).toList();
         }
         if (!byTop.isEmpty()) {
             after.byTop.putAll(byTop);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.confab.internal.state.rollout.Rollouts;
 import dev.confab.model.ImportMode;
+import dev.confab.model.VersionedValue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -279,6 +280,52 @@ final class WholeListTest {
         assertThat(suspects()).hasSize(1).isSameAs(first);
         client.put("hosts[1]", "x");
         assertThat(suspects()).isEmpty();
+    }
+
+    @Test
+    void shouldNotSearchForBrokenListsAgainAfterAChangeOfAValue() {
+        Stream.of("whole[0]", "hosts[0]", "hosts[2]").forEach(key -> client.put(key, "x"));
+        List<String> first = suspects();
+
+        client.put("whole[0]", "y");
+
+        assertThat(suspects()).hasSize(1).isSameAs(first);
+    }
+
+    @Test
+    void shouldFindTheSameBrokenListsAfterEditsAsInAFreshCopy() {
+        List<String> keys = List.of(
+                "a", "a[0]", "a[1]", "a.0", "a.1", "my-b", "myB[0]", "my-b[1]", "c[0].d[1]", "c[0].d[0]", "[1]", "e");
+        Random random = new Random(1);
+        Namespace edited = Namespace.of(Map.of("whole[0]", new VersionedValue("x", 1, 1)));
+        for (int i = 0; i < 500; i++) {
+            String key = keys.get(random.nextInt(keys.size()));
+            VersionedValue value = random.nextBoolean() ? new VersionedValue("x", 1, 1) : null;
+            edited = edited.with(Collections.singletonMap(key, value));
+            if (random.nextBoolean()) {
+                assertThat(suspectedRoots(edited))
+                        .as("%s", edited.keys())
+                        .isEqualTo(suspectedRoots(Namespace.layered(List.of(edited))));
+            }
+        }
+    }
+
+    @Test
+    void shouldFindABrokenListAfterMoreNewKeysThanAreRemembered() {
+        client.put("whole[0]", "x");
+        assertThat(suspects()).isEmpty();
+
+        client.put("hosts[1]", "x");
+        IntStream.range(0, KeyLookupCache.UNSEARCHED_MAX).forEach(i -> client.put("k" + i, "x"));
+
+        assertThat(suspects()).containsExactly("hosts[1]");
+    }
+
+    private static List<String> suspectedRoots(Namespace namespace) {
+        return BrokenListSearch.suspects(SHOP, namespace).stream()
+                .map(ListKeys::rootOf)
+                .sorted()
+                .toList();
     }
 
     private List<String> suspects() {
