@@ -8,7 +8,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /** Keys and values as all harnesses use them: 200 bytes each value, keys that share prefixes as those of applications do. */
-final class Data {
+public final class Data {
 
     static final int KEYS = 1_000;
     static final int VALUE_BYTES = 200;
@@ -33,7 +33,7 @@ final class Data {
     }
 
     /** A new private key for sealed values, as a PEM file. */
-    static byte[] privateKey() {
+    public static byte[] privateKey() {
         try {
             byte[] key = KeyPairGenerator.getInstance("X25519")
                     .generateKeyPair()

@@ -4,6 +4,7 @@ import static dev.confab.benchmarks.wide.Site.APP;
 import static dev.confab.benchmarks.wide.Site.BIG;
 
 import com.nimbusds.jose.JOSEException;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
@@ -27,6 +28,11 @@ final class AccessRows {
         rows.same(
                 "access, client add",
                 s -> () -> s.asRoot("client add prod/new/app" + s.site().next()));
+        // These look for the name in the history of grants.
+        for (String line : List.of("access revoke user:nobody prod", "tenant remove prod/nobody --yes")) {
+            rows.growing(
+                    "access, a mistyped " + line, s -> () -> Site.expectFailure("exit code 1", () -> s.asRoot(line)));
+        }
     }
 
     private static Callable<?> approval(SecuredSite s, String namespace) throws JOSEException {

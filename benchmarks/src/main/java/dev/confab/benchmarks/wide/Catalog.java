@@ -28,6 +28,7 @@ final class Catalog<T> {
         ReaderRows.addTo(onSite);
         FileRows.addTo(onSite);
         JavaRows.addTo(onSite);
+        LayerRows.addTo(onSite);
         HttpRows.addTo(onSite);
         ConsoleRows.addTo(onSite);
         CommandRows.addTo(onSite);

@@ -4,8 +4,14 @@ import static dev.confab.benchmarks.wide.Site.APP;
 import static dev.confab.benchmarks.wide.Site.BIG;
 
 import dev.confab.ConfigMap;
+import dev.confab.benchmarks.Data;
 import dev.confab.model.BreakingWriteException;
 import dev.confab.schema.Rule;
+import dev.confab.sealing.SealKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -63,6 +69,26 @@ final class CheckRows {
         rows.same(
                 "check, a put beside ten such schedules, large namespace",
                 s -> putBesideSchedules(s, s.withSchema(), 10));
+        rows.same("check, 100 puts at once that fit a schedule, large namespace", s -> burst(s, 0));
+        rows.same("check, 100 puts at once that conflict with a schedule, large namespace", s -> burst(s, 300_000_000));
+        rows.same("check, a new key beside a sealed layer, large namespace", s -> {
+            ConfigMap map = besideSealedLayer(s);
+            return () -> {
+                map.put("new", s.next()).join();
+                return map.remove("new").join();
+            };
+        });
+        rows.same("check, a refused password beside a sealed layer, large namespace", s -> {
+            ConfigMap map = besideSealedLayer(s);
+            return () -> refusal(map.put("mail.password", "Xk29-fjq7-Lm" + s.next()));
+        });
+        rows.same("check, a secret in a new namespace, beside a sealed layer", s -> {
+            besideSealedLayer(s);
+            return () -> s.node()
+                    .map("prod/fresh" + s.next())
+                    .put("mail.password", "Xk29-fjq7-Lm")
+                    .join();
+        });
         rows.same("check, a put under a parent's rule, large namespaces", s -> {
             ConfigMap child = childOfRules(s);
             return () -> child.put(WEIGHT, s.next()).join();
@@ -83,6 +109,43 @@ final class CheckRows {
         s.node().schema(namespace).set(Rule.compare("pool", "min", "<=", "max")).join();
         PendingRows.schedule(s, schedules, i -> namespace);
         return () -> map.put("min", s.next()).join();
+    }
+
+    /** From 200,000,000 on, the voters are going to drop the schedule, so each put needs a trial. */
+    private static Callable<?> burst(Site s, int least) {
+        ConfigMap map = s.node().map(s.withSchema());
+        map.put("max", "900000000").join();
+        map.put("min", Integer.toString(least)).join();
+        s.node()
+                .schema(map.name())
+                .set(Rule.compare("pool", "min", "<=", "max"))
+                .join();
+        Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+        s.node()
+                .transaction()
+                .force()
+                .put(map.name(), "max", "200000000")
+                .effectiveAt(tomorrow)
+                .commit()
+                .join();
+        PendingRows.cancelAfterRow(s);
+        return () -> {
+            Site.all(100, i -> map.put("min", Integer.toString(least + Integer.parseInt(s.next()))));
+            return map;
+        };
+    }
+
+    /** A large namespace, whose layer {@code secrets} has 10 values times the scale. */
+    private static ConfigMap besideSealedLayer(Site s) throws IOException {
+        String namespace = "prod/sealed" + s.next();
+        s.fill(namespace, s.routes("a"));
+        s.node()
+                .sealing(namespace + "/secrets")
+                .to(SealKey.pem(Files.write(s.path("seal.key"), Data.privateKey()))
+                        .publicKey())
+                .join();
+        Site.all(10 * s.scale(), i -> s.node().map(namespace + "/secrets").put("db" + i + ".password", "secret"));
+        return s.node().map(namespace);
     }
 
     private static ConfigMap childOfRules(Site s) {

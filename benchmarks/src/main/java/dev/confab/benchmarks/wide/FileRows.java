@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -98,6 +99,15 @@ final class FileRows {
                 return s.byUrl("import prod/typed --yes --keep-types", file);
             };
         });
+        rows.growing(
+                "url import of HOCON, sections",
+                s -> importLines(s, "conf", 200, "route%d { uri = %s, a = 1, b = 2, c = 3, d = 4 }"));
+        // For each dotted key, the HOCON library copies the section that it adds to.
+        rows.add(
+                "url import of HOCON, dotted keys",
+                Row.Growth.QUADRATIC,
+                s -> importLines(s, "conf", 200, "gateway.route%d.uri = %s"));
+        rows.growing("url import of .env", s -> importLines(s, "env", 1_000, "ROUTE%d_URI=%s"));
         rows.growing("migrate, many applications", s -> migration(s, 10 * s.scale(), 101));
         rows.growing("migrate, a large application", s -> migration(s, 2, Integer.MAX_VALUE));
     }
@@ -130,8 +140,23 @@ final class FileRows {
 
     private static Callable<?> importInTurns(Site s, String options, Supplier<Map<String, String>> values)
             throws IOException {
+        return importInTurns(s, options, List.of(s.yaml("a.yml", values.get()), s.yaml("b.yml", values.get())));
+    }
+
+    /** @param line the format of a line, with its number and a value */
+    private static Callable<?> importLines(Site s, String ending, int lines, String line) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (String value : List.of("a", "b")) {
+            String text = IntStream.range(0, lines * s.scale())
+                    .mapToObj(i -> String.format(Locale.ROOT, line, i, value))
+                    .collect(Collectors.joining("\n"));
+            files.add(s.file(value + "." + ending, text));
+        }
+        return importInTurns(s, "", files);
+    }
+
+    private static Callable<?> importInTurns(Site s, String options, List<Path> files) {
         String namespace = "prod/import" + s.next();
-        List<Path> files = List.of(s.yaml("a.yml", values.get()), s.yaml("b.yml", values.get()));
         AtomicInteger turn = new AtomicInteger();
         return () -> s.byUrl("import " + namespace + " --yes" + options, files.get(turn.getAndIncrement() % 2));
     }

@@ -4,6 +4,8 @@ import static dev.confab.benchmarks.wide.Site.APP;
 import static dev.confab.benchmarks.wide.Site.BIG;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The routes that scripts and clients use. */
 final class HttpRows {
@@ -25,14 +27,21 @@ final class HttpRows {
                 "http dry run, large namespace",
                 s -> () -> s.api().send("PUT", "keys/" + BIG + "/k?dryRun=true", s.next()));
         rows.same("http namespace", get("namespaces/" + APP));
-        // The status checks the lists of each namespace that has changed.
-        for (String path :
-                List.of("namespaces/" + BIG, "layers/" + BIG + "?format=yaml", "excerpts/" + BIG, "status")) {
+        for (String path : List.of("namespaces/" + BIG, "layers/" + BIG + "?format=yaml", "excerpts/" + BIG)) {
             rows.growing("http put, then " + path, s -> () -> {
                 s.api().put("keys/" + BIG + "/k", s.next());
                 return s.api().get(path);
             });
         }
+        rows.same("http put, then status", s -> () -> {
+            s.api().put("keys/" + BIG + "/k", s.next());
+            return s.api().get("status");
+        });
+        rows.same("http put and removal of a new key, then status", s -> () -> {
+            s.api().put("keys/" + BIG + "/new", s.next());
+            s.node().map(BIG).remove("new").join();
+            return s.api().get("status");
+        });
         rows.growing("http origins, large namespace", get("origins/" + BIG));
         rows.growing("http all namespaces", get("namespaces"));
         rows.same("http status", get("status"));
@@ -56,6 +65,12 @@ final class HttpRows {
             return () -> Site.expect("example", s.api().get("history/prod/imported?key=domain"));
         });
         rows.growing("http search", s -> () -> s.api().send("POST", "searches", "{'text':'host17.example/42'}"));
+        rows.growing("http refusal of a transaction with too many changes", s -> {
+            String body = IntStream.range(0, 5_000 * s.scale())
+                    .mapToObj(i -> "{'namespace':'" + APP + "','key':'k" + i + "','value':'v'}")
+                    .collect(Collectors.joining(",", "{'changes':[", "]}"));
+            return () -> Site.expectFailure("found 422", () -> s.api().send("POST", "transactions", body));
+        });
     }
 
     static Row.SetUp<Site> get(String path) {

@@ -3,6 +3,7 @@ package dev.confab.benchmarks.wide;
 import static dev.confab.benchmarks.wide.Site.APP;
 import static dev.confab.benchmarks.wide.Site.BIG;
 
+import dev.confab.Confab;
 import dev.confab.ConfigMap;
 import dev.confab.LayeredMap;
 import dev.confab.format.ConfigFormat;
@@ -63,6 +64,18 @@ final class JavaRows {
                         .orElseThrow());
         rows.same("java diff", s -> () -> s.node().map(APP).diff(2_000L * s.scale(), 4_000L * s.scale()));
         rows.same("java status", s -> () -> s.node().status());
+        rows.same("java requests, 1,000 times", s -> {
+            // The first call turns the check on for good, so the voter is left alone.
+            Confab follower = s.follower();
+            s.afterRow(follower::close);
+            return () -> {
+                IntStream.range(0, 1_000)
+                        .forEach(i -> follower.requests()
+                                .begin("curl", "/orders", null)
+                                .end(200));
+                return follower;
+            };
+        });
     }
 
     private static void writes(Catalog<Site> rows) {

@@ -58,10 +58,7 @@ final class PendingRows {
 
     /** Schedules that many puts of the key {@code max} for tomorrow, and cancels them after the row. */
     static void schedule(Site s, int count, IntFunction<String> namespace) {
-        s.afterRow(() -> {
-            var pending = s.node().pending();
-            Site.all(pending.size(), i -> s.node().cancel(pending.get(i)));
-        });
+        cancelAfterRow(s);
         Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
         Site.all(
                 count,
@@ -70,6 +67,13 @@ final class PendingRows {
                         .put(namespace.apply(i), "max", SCHEDULED)
                         .effectiveAt(tomorrow.plusSeconds(i))
                         .commit());
+    }
+
+    static void cancelAfterRow(Site s) {
+        s.afterRow(() -> {
+            var pending = s.node().pending();
+            Site.all(pending.size(), i -> s.node().cancel(pending.get(i)));
+        });
     }
 
     /** Starts a paused rollout of that many keys in the large namespace, and returns its id. */

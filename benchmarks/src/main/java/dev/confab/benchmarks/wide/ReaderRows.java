@@ -2,15 +2,12 @@ package dev.confab.benchmarks.wide;
 
 import static dev.confab.benchmarks.wide.Site.APP;
 import static dev.confab.benchmarks.wide.Site.BIG;
-import static dev.confab.benchmarks.wide.Site.PATIENCE;
 
 import dev.confab.Confab;
 import dev.confab.LayeredMap;
 import dev.confab.model.Outcome;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Followers, clients and listeners: how they start, and how a put reaches them. */
 final class ReaderRows {
@@ -68,9 +65,7 @@ final class ReaderRows {
                 .onChange((before, after) -> arrived.release());
         return () -> {
             Outcome put = s.node().map(namespace).put("arrival", s.next()).join();
-            if (!arrived.tryAcquire(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-                throw new TimeoutException("the listener did not get the put");
-            }
+            LayerRows.await(arrived);
             return put;
         };
     }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -107,6 +108,17 @@ final class Site {
             throw new IllegalStateException("expected " + text + ", found " + answer);
         }
         return answer;
+    }
+
+    /** Returns the message of a request or command that has to fail with that text. */
+    static String expectFailure(String text, Callable<?> call) throws Exception {
+        Object answer;
+        try {
+            answer = call.call();
+        } catch (IOException e) {
+            return expect(text, String.valueOf(e.getMessage()));
+        }
+        throw new IllegalStateException("expected a failure with " + text + ", found " + answer);
     }
 
     int scale() {
