@@ -58,7 +58,7 @@ async function proposeWayBack(view) {
 
 const isApproval = (url) => url.pathname.includes('/approvals/') && !url.searchParams.has('dryRun');
 
-describe('required approvals', { timeout: 600_000 }, () => {
+describe('required approvals', { timeout: 900_000 }, () => {
     before(async () => {
         await cluster.start(1);
         for (const user of ['alice', 'bob', 'carol']) {

@@ -34,6 +34,9 @@ final class OverrideRoutesTest extends SharedCluster {
         String namespace = "prod/team/" + number;
         admin.send("PUT keys/" + namespace + "/db.password 0").is("200");
         admin.send("PUT labels/" + namespace + "?label=good").is("200");
+        if (write.contains("rollbacks")) { // it warns only of the keys that it changes
+            admin.send("PUT keys/" + namespace + "/db.password 2").is("200");
+        }
         Pending sale = schedule(namespace, "db.password");
         String request = write.replace("NS", namespace);
         String dryRun = request.replace("?", "?dryRun=true&masked=true&");
