@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class RefusedReleaseTest {
 
     private static final String THE_WAY =
-            "upgrade the cluster to 0.10.0, 1.0.0 and then 1.1.0 first, or stop all nodes and start the new release on their data";
+            "upgrade in steps as docs/reference/earlier-releases.md says, or stop all nodes and start the new release on their data";
 
     private static final PeerIdentity MEMBER = new PeerIdentity(1, new UUID(1, 1));
 
