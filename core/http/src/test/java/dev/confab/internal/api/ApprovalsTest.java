@@ -253,6 +253,9 @@ final class ApprovalsTest {
         voter.sealing(target + "/secrets")
                 .to(TestSealKey.generate().publicKey())
                 .join();
+        served.admin
+                .send("PUT schemas/" + target + " {'rules':{'size':'max-length=1'}}")
+                .is("200");
         String password = "{'values':{'smtp.password':'hunter2'}}";
         Function<String, Answer> post = text -> {
             useNewId();
@@ -263,6 +266,7 @@ final class ApprovalsTest {
                 text(password, "{}"),
                 text(password, ROLLOUT),
                 forcedText(password, "{}", "placeholder"),
+                text("{'values':{'smtp.password':'hunter2','size':'many'}}", "{}"),
                 text("{'values':{'smtp.password':'hunter2','list[1]':'x'}}", "{}"))) {
             assertThat(post.apply(text).is("422 breaking-write").text())
                     .contains("[plaintext]")
