@@ -486,7 +486,7 @@ public final class ConfabOptions {
 
         /**
          * Whether this application, while it tries a rollout's candidates, is pending until a check vouches for it: one of its own, or enough
-         * HTTP requests. The step then waits, and pauses. Without it, a step also passes on instances that only ran. Default: false.
+         * HTTP requests. The step then waits, and pauses. Without it, a rollout step also passes on instances that only ran. Default: false.
          */
         public Builder rolloutRequireEvidence(boolean isRequired) {
             this.requiresEvidence = isRequired;

@@ -103,8 +103,9 @@ public final class ResealResult {
         long count = rewritten.stream().filter(value -> value.keyId().isEmpty()).count();
         return count == 0
                 ? Optional.empty()
-                : Optional.of((count == 1 ? "1 value was" : count + " values were")
-                        + " plaintext, which stays in histories, labels, logs and backups; change these secrets");
+                : Optional.of(
+                        (count == 1 ? "1 value was" : count + " values were")
+                                + " plaintext, which stays in the history, revision labels, logs and backups; change these secrets");
     }
 
     /** As {@link #toString}, and then a line for each value that is {@link #skipped} or {@link #pending}. */

@@ -58,7 +58,7 @@ final class ResealTest {
 
         assertThat(result.rewritten()).extracting(ResealResult.Value::namespace).containsExactly("acme", APP);
         assertThat(result.toText())
-                .contains("2 values were plaintext, which stays in histories, labels, logs and backups")
+                .contains("2 values were plaintext, which stays in the history, revision labels, logs and backups")
                 .contains("skipped acme/app large (plaintext): a sealed value may have at most 63 bytes")
                 .doesNotContain("hunter");
         assertThat(FIRST.open(APP, "k", confab.map(APP).toMap().get("k"))).isEqualTo("hunter");

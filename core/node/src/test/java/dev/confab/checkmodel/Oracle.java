@@ -70,8 +70,8 @@ final class Oracle {
         List<String> certain = new ArrayList<>();
         List<String> any = new ArrayList<>();
         List<Write.Edit> edits = new ArrayList<>(write.edits());
-        if (write
-                .isImport()) { // it leaves a key alone that a rollback holds, or whose expiry restores the file's value
+        if (write.isImport()) {
+            // It leaves a key alone that a rollback holds, or whose expiry restores the file's value.
             edits.removeIf(edit -> !Objects.equals(
                     edit.value(), values(committed, edit.namespace()).get(edit.key())));
         }

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The values that rollbacks hold: each that a key which one changed had since its target, except the restored one. It does not know when
- * that ends, or what files wrote, so it tells only which imports may be refused. Not thread-safe.
+ * The values that rollbacks hold. For each key that a rollback changed, these are its values since the target, except the restored one.
+ * This class does not know when a hold ends, or what files wrote, so it tells only which imports may be refused. Not thread-safe.
  */
 final class Rollbacks {
 
@@ -52,13 +52,14 @@ final class Rollbacks {
         write.edits().forEach(edit -> file.put(edit.key(), Objects.requireNonNull(edit.value())));
         return holds.stream()
                 .filter(hold -> hold.namespace().equals(write.edits().get(0).namespace()))
-                .filter(hold -> hold.held().entrySet().stream()
-                                .filter(key ->
-                                        namesAll || !valueOf(key.getKey(), file).isEmpty())
-                                .map(key -> key.getValue().contains(valueOf(key.getKey(), file)))
-                                .distinct()
-                                .count()
-                        == 2)
+                .filter(hold -> {
+                    List<Boolean> isHeld = hold.held().entrySet().stream()
+                            .filter(key ->
+                                    namesAll || !valueOf(key.getKey(), file).isEmpty())
+                            .map(key -> key.getValue().contains(valueOf(key.getKey(), file)))
+                            .toList();
+                    return isHeld.contains(true) && isHeld.contains(false);
+                })
                 .map(hold -> "undoes a part of the rollback in revision " + hold.revision())
                 .toList();
     }

@@ -26,7 +26,7 @@ public record Token(int cluster, long epochCounter, int epochMark, long revision
 
     public Token {
         if (epochCounter < 0 || epochCounter > COUNTER_MAX || revision < 0) {
-            throw new IllegalArgumentException("a token's epoch must be 0 to " + COUNTER_MAX
+            throw new IllegalArgumentException("a position token's epoch must be 0 to " + COUNTER_MAX
                     + " and its revision >= 0, were " + epochCounter + " and " + revision);
         }
     }
@@ -46,7 +46,7 @@ public record Token(int cluster, long epochCounter, int epochMark, long revision
         }
         ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
         if (bytes.getInt(CONTENT_BYTES) != checkSum(bytes.array())) {
-            throw new IllegalArgumentException("the token's check sum does not fit; a character was changed");
+            throw new IllegalArgumentException("the position token's check sum does not fit; a character was changed");
         }
         return new Token(bytes.getInt(), Integer.toUnsignedLong(bytes.getInt()), bytes.getInt(), bytes.getLong());
     }

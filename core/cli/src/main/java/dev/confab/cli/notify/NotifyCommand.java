@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = {
             "Posts changes, proposals, paused and ended rollouts, and dropped schedules to a webhook.",
-            "Needs --url, and a token that may read the prefix. Sends no values, and runs until it is stopped."
+            "Needs --url, and an access token that may read the prefix. Sends no values, and runs until it is stopped."
         },
         footer = {
             "  confab notify prod/acme --to-file acme.webhook --format chat",

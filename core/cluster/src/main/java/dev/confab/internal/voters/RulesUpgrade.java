@@ -176,9 +176,8 @@ public final class RulesUpgrade {
     }
 
     private static IllegalStateException missing(int version, List<PeerId> old, List<PeerId> silent) {
-        String release = Rules.NEWEST.version() == version ? Rules.NEWEST.release() : "of the node that asked";
         return new IllegalStateException("the cluster's rules stay as they are: version " + version
-                + " needs every voter to be up and to run release " + release + " or later"
+                + " needs every voter to be up and to run a release that has it"
                 + (old.isEmpty() ? "" : "; older are " + old)
                 + (silent.isEmpty() ? "" : "; no answer came from " + silent)
                 + ". Upgrade or start them, or take their votes, then call upgradeRules() again");

@@ -228,7 +228,8 @@ public final class TokenBarrier implements ReplicaObserver {
     private static IndeterminateWriteException superseded(Token token, Token present) {
         return new IndeterminateWriteException(
                 NO_REQUEST,
-                "the token is " + token.toPlainString() + ", and the cluster was recovered since, this node is at "
+                "the position token is " + token.toPlainString()
+                        + ", and the cluster was recovered since, this node is at "
                         + present.toPlainString()
                         + ": whether its write was kept is not known. Check the values",
                 null);

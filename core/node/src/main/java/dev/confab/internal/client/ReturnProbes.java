@@ -77,7 +77,7 @@ final class ReturnProbes {
         return seen.entrySet().stream()
                 .filter(each -> each.getValue().servesThird(own))
                 .map(each -> each.getKey() + " and " + upstreams.current().url()
-                        + " serve two live histories with the same past, so this client may have the values of a copy;"
+                        + " serve two live timelines with the same past, so this client may have the values of a copy;"
                         + " stop the copy, or remove its URL")
                 .findFirst();
     }

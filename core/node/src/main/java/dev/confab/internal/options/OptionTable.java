@@ -35,7 +35,7 @@ public final class OptionTable {
             Option.of(ClientProperties.TOKEN_FILE, String.class)
                     .forApplications()
                     .is(
-                            "File with the client's token, which must have READ on all its layers. It is read for each request, so it can be replaced."),
+                            "File with the client's access token, which must have READ on all its layers. It is read for each request, so it can be replaced."),
             Option.of(ClientProperties.AUTHORITY, String.class)
                     .forApplications()
                     .is(
@@ -200,7 +200,7 @@ public final class OptionTable {
                             "How long a start waits for the cluster to confirm the copy on disk. A client with several addresses waits up to 4 s longer while one is silent."),
             Option.of("rollout-require-evidence=false", Boolean.class, ConfabOptions.Builder::rolloutRequireEvidence)
                     .is(
-                            "Whether a rollout waits, and then pauses, until a check vouches for this instance. Without it, a step also passes on instances that only ran."),
+                            "Whether a rollout waits, and then pauses, until a check vouches for this instance. Without it, a rollout step also passes on instances that only ran."),
             Option.of("close-within", Duration.class, ConfabOptions.Builder::closeWithin)
                     .is(
                             "How long closing the node may take, 5s to 10m. Voters that close at the same time hand over one after the other, so give them most of the pod's grace period. 5s by default, 20s with confab.founders."),

@@ -106,7 +106,11 @@ final class KeyLookupCache {
         return sorted;
     }
 
-    /** Returns what the search for broken lists finds. It gets a key of each root at which it may find something. */
+    /**
+     * Returns what the search for broken lists finds.
+     *
+     * @param search gets at least one key of each list that may be broken
+     */
     List<String> listSuspects(EntryTable table, UnaryOperator<List<String>> search) {
         List<String> known = listSuspects;
         if (known == null) {

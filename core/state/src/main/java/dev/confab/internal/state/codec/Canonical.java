@@ -52,8 +52,8 @@ public final class Canonical {
         }
         Chain expected = next(before.chain(), commit);
         if (!expected.equals(commit.head().chain())) {
-            throw new ChainMismatchException(
-                    "commit " + commit.head() + " has another history than " + before + "; expected chain " + expected);
+            throw new ChainMismatchException("commit " + commit.head() + " is of another timeline than " + before
+                    + "; expected chain " + expected);
         }
     }
 
