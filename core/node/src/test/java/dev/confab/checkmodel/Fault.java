@@ -15,6 +15,8 @@ record Fault(Kind kind, String namespace, String subject, String values) {
         DROPPED_SCHEDULE,
         /** A schedule gives a flag another type, or a mistake. */
         SCHEDULED_FLAG,
+        /** The same, compared with the text that a parent has by then. */
+        SCHEDULED_OVERRIDE,
         /** A value breaks the rule of its own namespace. */
         OWN_RULE,
         /** The value or the rule comes from a parent. */

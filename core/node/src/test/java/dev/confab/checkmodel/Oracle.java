@@ -126,7 +126,7 @@ final class Oracle {
     private static boolean isPromised(Fault fault, State before) {
         return switch (fault.kind()) {
             case BROKEN_LIST -> before.namespace(fault.namespace()).value(LIST + "[0]") != null;
-            case INHERITED_RULE -> false;
+            case INHERITED_RULE, SCHEDULED_OVERRIDE -> false;
             case UNREADABLE, DROPPED_SCHEDULE, SCHEDULED_FLAG, OWN_RULE -> true;
         };
     }
@@ -219,7 +219,10 @@ final class Oracle {
                     String old = read(state, namespace, FLAG);
                     String text = tick.result().namespace(namespace).value(FLAG);
                     if (text != null && breaksFlag(old, text)) {
-                        faults.add(new Fault(Fault.Kind.SCHEDULED_FLAG, namespace, next.id(), String.valueOf(old)));
+                        Fault.Kind kind = state.namespace(namespace).value(FLAG) == null
+                                ? Fault.Kind.SCHEDULED_OVERRIDE
+                                : Fault.Kind.SCHEDULED_FLAG;
+                        faults.add(new Fault(kind, namespace, next.id(), String.valueOf(old)));
                     }
                 }
                 state = tick.result();
