@@ -23,11 +23,12 @@ record Fault(Kind kind, String namespace, String subject, String values) {
         INHERITED_RULE
     }
 
-    /** Whether its schedule had a fault already, or is dropped for a list that was broken anyway. */
+    /** Whether its schedule had a fault already, or it links a broken list and a dropped schedule, of which one was there anyway. */
     boolean followsFrom(Fault earlier) {
         return namespace.equals(earlier.namespace)
                 && (subject.equals(earlier.subject)
-                        || (kind == Kind.DROPPED_SCHEDULE && earlier.kind == Kind.BROKEN_LIST));
+                        || (kind == Kind.DROPPED_SCHEDULE && earlier.kind == Kind.BROKEN_LIST)
+                        || (kind == Kind.BROKEN_LIST && earlier.kind == Kind.DROPPED_SCHEDULE));
     }
 
     boolean hasSubjectOf(Fault other) {

@@ -28,7 +28,7 @@ final class ScheduledFlags {
     ScheduledFlags(Trial trial, String namespace, List<String> writtenFlags) {
         this.trial = trial;
         this.namespace = namespace;
-        this.flags = ScheduledKeys.of(trial.before(), namespace, writtenFlags)
+        this.flags = ScheduledKeys.of(trial.after(), namespace, writtenFlags)
                 .map(edit -> KeyGroups.uniform(edit.key()))
                 .collect(Collectors.toSet());
     }

@@ -158,6 +158,15 @@ final class BrokenFlagsTest {
     }
 
     @Test
+    void shouldJudgeAScheduledChangeByWhatAnExpiryRestoresBeforeIt() {
+        put("prod", "flags.x", "true");
+        confab.map("prod").force().put("flags.x", "10", Duration.ofHours(1)).join();
+
+        assertThat(refusal(schedule("prod", "flags.x", "20", 1)).message())
+                .contains("this scheduled change will break", "write true or false");
+    }
+
+    @Test
     void shouldPassWhatEndsBeforeAScheduledChangeOrWasAtOddsWithItAlready() {
         schedule("prod", "flags.x", "true", 2).join();
 
