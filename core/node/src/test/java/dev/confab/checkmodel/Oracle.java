@@ -12,6 +12,7 @@ import dev.confab.internal.state.Command;
 import dev.confab.internal.state.DryRunEvaluation;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.ScheduleIndex;
+import dev.confab.internal.state.ScheduledKeys;
 import dev.confab.internal.state.State;
 import dev.confab.internal.state.SystemNamespaces;
 import dev.confab.internal.state.rollout.Rollouts;
@@ -85,6 +86,10 @@ final class Oracle {
         }
         any.addAll(certain);
         any.addAll(rollbacks.mixturesOf(write));
+        faults(withNewSchedule(before, committed)).stream()
+                .filter(fault -> fault.kind() == Fault.Kind.INHERITED_RULE
+                        && !without.get(0).contains(fault))
+                .forEach(fault -> any.add(fault + " if it took effect now"));
         List<Fault> ever = without.stream().flatMap(Set::stream).toList();
         for (int i = 0; i < with.size(); i++) {
             for (Fault fault : with.get(i)) {
@@ -144,6 +149,8 @@ final class Oracle {
                     && !items(values(after, edit.namespace())).isEmpty()) {
                 harm.certain().add(edit + " does nothing");
             }
+        } else if (value.startsWith(CIPHERTEXT) && !edit.namespace().equals(SEALED)) {
+            harm.any().add(edit + " is a sealed text outside a sealed prefix");
         } else if (value.startsWith(CIPHERTEXT)) { // also back to its own key, after a forced move
             before.namespace(edit.namespace()).forEach((other, stored) -> {
                 if (!other.equals(key) && stored.value().equals(value)) {
@@ -196,6 +203,17 @@ final class Oracle {
         List<Operation> operations = edits.stream().map(Write.Edit::operation).toList();
         return DryRunEvaluation.of(before, Cause.TRIAL, new Command.Update(List.of(), operations, false))
                 .result();
+    }
+
+    /** The state if what the write has scheduled took effect at once. */
+    private static State withNewSchedule(State before, State committed) {
+        List<Operation> operations = ScheduleIndex.pending(committed).stream()
+                .filter(pending -> pending instanceof Pending.Scheduled && pending.revision() > before.revision())
+                .flatMap(pending -> ScheduledKeys.operations(committed, pending.id()).stream())
+                .toList();
+        Command now = new Command.Update(List.of(), operations, false);
+        return Objects.requireNonNullElse(
+                DryRunEvaluation.of(before, Cause.TRIAL, now).after(), before);
     }
 
     /** The faults now, and at each of those times if nobody writes again. */

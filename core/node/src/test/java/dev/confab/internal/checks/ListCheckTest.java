@@ -75,6 +75,20 @@ final class ListCheckTest {
         assertRefused(app.remove("hosts"), "would do nothing");
     }
 
+    @Test
+    void shouldPredictNoDropForAListThatOnlyItsParentShowsToBeBroken() {
+        confab.map("global").list("hosts").put(List.of("a")).join();
+        app.force().put("hosts[2]", "c").join();
+        confab.transaction()
+                .put("app", "hosts[0]", "a")
+                .remove("app", "hosts[1]")
+                .effectiveAt(Instant.now().plus(Duration.ofDays(1)))
+                .commit()
+                .join();
+
+        assertThat(app.put("hosts[2]", "d").join().warnings()).isNotEmpty().noneMatch(text -> text.contains("dropped"));
+    }
+
     private void schedule(String item) {
         confab.transaction()
                 .put("app", item, "later")

@@ -120,12 +120,12 @@ public final class BrokenLists {
     /** Runs the voters' own code on a state that has only this namespace, and what is pending for these lists. */
     List<BrokenList> whenDue() {
         List<BrokenList> found = new ArrayList<>();
-        tryPending(found::add, found::add);
+        tryPending(withPendingOnly(List.of()), found::add, found::add);
         return found;
     }
 
     /**
-     * What {@link #whenDue} finds, by its consequence.
+     * What {@link #whenDue} finds, by its consequence, but with the lower layers: voters see those when the time has come.
      *
      * @param broken lists that applications will get
      * @param dropping those for which the voters will drop a scheduled change instead
@@ -134,12 +134,12 @@ public final class BrokenLists {
 
     public Due due() {
         Due due = new Due(new ArrayList<>(), new ArrayList<>());
-        tryPending(due.broken()::add, due.dropping()::add);
+        tryPending(withPendingOnly(lowerLayers()), due.broken()::add, due.dropping()::add);
         return due;
     }
 
-    private void tryPending(Consumer<BrokenList> onBroken, Consumer<BrokenList> onDropping) {
-        State future = withPendingOnly();
+    private void tryPending(State start, Consumer<BrokenList> onBroken, Consumer<BrokenList> onDropping) {
+        State future = start;
         int keys = roots.stream()
                 .mapToInt(root -> state.namespace(namespace).related(root).size())
                 .sum();
@@ -164,7 +164,7 @@ public final class BrokenLists {
         }
     }
 
-    private State withPendingOnly() {
+    private State withPendingOnly(List<String> layers) {
         String expiry = SystemNamespaces.expiry(namespace);
         Namespace temporary = state.namespace(expiry);
         Map<String, VersionedValue> expiries = new HashMap<>();
@@ -174,6 +174,7 @@ public final class BrokenLists {
             }
         });
         PersistentMap.Edit<Namespace> kept = PersistentMap.<Namespace>empty().edit();
+        layers.forEach(layer -> kept.put(layer, state.namespace(layer)));
         kept.put(namespace, state.namespace(namespace));
         kept.put(expiry, Namespace.of(expiries));
         kept.put(SystemNamespaces.SCHEDULED, Namespace.of(scheduled()));
@@ -241,13 +242,20 @@ public final class BrokenLists {
         if (!ListKeys.indexes(list).isEmpty()) {
             return null;
         }
+        return lowerLayers().stream()
+                .filter(layer ->
+                        ListKeys.indexesOf(state.namespace(layer), list).contains(0))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Those of the usual layers that the caller may read, the nearest first. */
+    private List<String> lowerLayers() {
+        List<String> layers = new ArrayList<>();
         for (String layer = namespace; !layer.equals(LOWEST_LAYER); ) {
             layer = layer.contains("/") ? layer.substring(0, layer.lastIndexOf('/')) : LOWEST_LAYER;
-            if (mayRead.test(layer)
-                    && ListKeys.indexesOf(state.namespace(layer), list).contains(0)) {
-                return layer;
-            }
+            layers.add(layer);
         }
-        return null;
+        return layers.stream().filter(mayRead).toList();
     }
 }
