@@ -23,12 +23,17 @@ record Fault(Kind kind, String namespace, String subject, String values) {
         INHERITED_RULE
     }
 
-    /** Whether its schedule had a fault already, or it links a broken list and a dropped schedule, of which one was there anyway. */
+    /**
+     * Whether its schedule had a fault already, or is dropped for a list that was broken anyway. A schedule that was going to be dropped
+     * also counts as the cause of a later broken list or rule.
+     */
     boolean followsFrom(Fault earlier) {
-        return namespace.equals(earlier.namespace)
-                && (subject.equals(earlier.subject)
-                        || (kind == Kind.DROPPED_SCHEDULE && earlier.kind == Kind.BROKEN_LIST)
-                        || (kind == Kind.BROKEN_LIST && earlier.kind == Kind.DROPPED_SCHEDULE));
+        boolean isConsequence = switch (kind) {
+            case DROPPED_SCHEDULE -> earlier.kind == Kind.BROKEN_LIST;
+            case BROKEN_LIST, OWN_RULE -> earlier.kind == Kind.DROPPED_SCHEDULE;
+            default -> false;
+        };
+        return namespace.equals(earlier.namespace) && (subject.equals(earlier.subject) || isConsequence);
     }
 
     boolean hasSubjectOf(Fault other) {

@@ -73,8 +73,9 @@ final class Oracle {
         List<Write.Edit> edits = new ArrayList<>(write.edits());
         if (write.isImport()) {
             // It leaves a key alone that a rollback holds, or whose expiry restores the file's value.
-            edits.removeIf(edit -> !Objects.equals(
-                    edit.value(), values(committed, edit.namespace()).get(edit.key())));
+            edits.removeIf(edit -> !String.valueOf(edit.value()).startsWith(CIPHERTEXT)
+                    && !Objects.equals(
+                            edit.value(), values(committed, edit.namespace()).get(edit.key())));
         }
         values(committed, APP).forEach((key, value) -> {
             if (key.startsWith(LIST)) {

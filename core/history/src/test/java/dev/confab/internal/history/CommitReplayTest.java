@@ -17,9 +17,11 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -41,6 +43,7 @@ class CommitReplayTest {
 
     private final CommitHistory cluster = CommitHistory.founded();
     private final Queue<Runnable> disk = new ArrayDeque<>();
+    private final Set<Long> jumps = new HashSet<>();
     private final Clockwork historyDisk = new Clockwork();
     private Path home;
     private State own = State.EMPTY;
@@ -328,7 +331,8 @@ class CommitReplayTest {
                         read[1] = commitRecord.commit().revision();
                     }
                 });
-        boolean isBegunThere = history.oldestReadable(ORDERS) == whole.revision(); // nothing was before it
+        // Nothing was before it, even if the history in memory has moved on since.
+        boolean isBegunThere = history.oldestReadable(ORDERS) == whole.revision() || jumps.contains(whole.revision());
         assertThat(isThere || isBegunThere)
                 .as("seed %d, step %d: %s", seed, step, whole.head())
                 .isTrue();
@@ -370,6 +374,7 @@ class CommitReplayTest {
         cluster.update(new Operation.Put(ORDERS, "away", "2"));
         State before = own;
         own = cluster.state();
+        jumps.add(own.revision());
         history.onJumped(before, own);
         copy.onJumped(before, own);
     }
