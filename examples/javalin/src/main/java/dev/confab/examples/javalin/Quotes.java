@@ -2,6 +2,7 @@ package dev.confab.examples.javalin;
 
 import dev.confab.Confab;
 import dev.confab.LayeredMap;
+import dev.confab.Requests;
 import dev.confab.Requests.Request;
 import dev.confab.settings.Flag;
 import dev.confab.settings.Setting;
@@ -22,12 +23,13 @@ public final class Quotes {
     private final Setting<String> carrier = values.setting("carrier", String.class, "post");
     private final Setting<String> password = values.setting("carrier.password", String.class, "");
     private final Flag<Boolean> express = values.flag("express", Boolean.class, false);
+    private final Requests requests = confab.requests();
 
     private void configure(JavalinConfig server) {
         values.setting("pool.size", Integer.class, 8).follow(pool::setCorePoolSize);
         server.jetty.port = values.setting("port", Integer.class, 8080).get();
-        server.routes.before(http ->
-                http.attribute("confab", confab.requests().begin(http.userAgent(), http.path(), http.contentType())));
+        server.routes.before(
+                http -> http.attribute("confab", requests.begin(http.userAgent(), http.path(), http.contentType())));
         server.requestLogger.http(
                 (http, ms) -> http.<Request>attribute("confab").end(http.statusCode()));
         server.routes.get("/quote", this::quote);
