@@ -40,19 +40,20 @@ final class GoodbyeSimulationTest {
         Seeds.each(3, seed -> {
             // given
             MemberFleet fleet = formed(seed, 5);
-            // when
             for (int job = 100; job < 100 + JOBS; job++) {
+                // when
                 fleet.start(job);
                 fleet.live(2);
                 fleet.cut(List.of(3));
                 fleet.leave(job);
                 fleet.live(2);
                 fleet.cut(List.of());
+                // The repeat answers an accusation, which is sent only a few times. The next cut could drop all of
+                // them.
+                fleet.live(30);
+                // then
+                assertThat(fleet.nodes.get(3).stateOf(job)).as("job %d", job).isEqualTo(MemberState.LEFT);
             }
-            fleet.live(30);
-            // then
-            assertThat(IntStream.range(100, 100 + JOBS))
-                    .allMatch(job -> fleet.nodes.get(3).stateOf(job) == MemberState.LEFT);
         });
     }
 
