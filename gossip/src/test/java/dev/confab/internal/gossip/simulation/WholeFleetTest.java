@@ -14,7 +14,13 @@ final class WholeFleetTest {
 
     private static final int SIZE = 60;
     private static final int ENTRY_BYTES = 200;
-    private static final long TO_HEAR = 2 * Network.SECOND;
+
+    /**
+     * A node that misses the push and the heads of its lazy links learns of the entry by its next probe (1 s), and waits before it pulls from
+     * an unconnected peer (2 s). A lost pull costs up to the request timeout (2 s).
+     */
+    private static final long TO_HEAR = (1 + 2 + 2) * Network.SECOND;
+
     private static final Conditions CONDITIONS =
             Conditions.latency(Duration.ofMillis(1), Duration.ofMillis(50)).loss(0.01);
 
@@ -31,9 +37,12 @@ final class WholeFleetTest {
             fleet.run(7 * Network.SECOND);
             boolean[] counts = Arrays.copyOf(fleet.running(TO_HEAR), known);
 
-            assertThat(spread.millis(1, counts))
-                    .as("seed %d, commit %d", seed, i)
+            assertThat(spread.millis(0.95, counts))
+                    .as("seed %d, commit %d, by the push or a lazy link", seed, i)
                     .isLessThan(2_000);
+            assertThat(spread.millis(1, counts))
+                    .as("seed %d, commit %d, the last node", seed, i)
+                    .isLessThan((double) TO_HEAR / Network.MILLI);
             assertThat(spread.copies()).as("payloads are counted").isPositive();
         }
         assertThat(fleet.size()).as("somebody came").isGreaterThan(SIZE);
