@@ -68,6 +68,11 @@ final class Processor {
         return !isStopped;
     }
 
+    /** Whether messages wait for processor time. */
+    boolean hasBacklog() {
+        return !waiting.isEmpty();
+    }
+
     void offer(Message message) {
         if (!message.isDatagram() || waiting.size() < WAITING_MAX) {
             waiting.add(message);
