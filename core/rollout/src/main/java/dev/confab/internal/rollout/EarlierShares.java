@@ -28,6 +28,11 @@ final class EarlierShares {
         return shares.get(0);
     }
 
+    /** For a doubt. What looks like an outage that goes on may be one pause of the collector, which must not excuse a whole trial. */
+    EarlierShares withoutOutages() {
+        return new EarlierShares(whole(), List.of());
+    }
+
     double highest() {
         double highest = 0;
         for (Share share : shares) {

@@ -42,7 +42,8 @@ final class RequestJudge {
 
         StepCounts(double exposedShare, long sinceNanos) {
             this.exposedShare = exposedShare;
-            this.slower = new Streak(RequestCount::slowShare, earlier.slow.highest() + riseMax * exposedShare);
+            this.slower =
+                    new Streak(RequestCount::slowShare, earlier.slow.whole().value() + riseMax * exposedShare);
             this.tally = new RequestTally(sinceNanos, earlier.limits(log.nowNanos()), earlier.acceptsStreams());
             log.attach(tally);
         }
@@ -79,13 +80,13 @@ final class RequestJudge {
         if (earlier.errors.isClearlyExceeded(since().errorShare(), rise())) {
             return Optional.of("server errors rose from " + earlier.errors.whole() + " to " + since().errorShare());
         }
-        return isLastingRise(step.slow) ? Optional.of(describe(step.slow)) : Optional.empty();
+        return isLastingRise(step.slow, earlier.slow) ? Optional.of(describe(step.slow)) : Optional.empty();
     }
 
-    private boolean isLastingRise(Streak slow) {
+    private boolean isLastingRise(Streak slow, EarlierShares before) {
         return slow.seconds() >= SLOW_SECONDS_MIN
                 && earlier.areEnough()
-                && earlier.slow.isClearlyExceeded(slow.share(), rise());
+                && before.isClearlyExceeded(slow.share(), rise());
     }
 
     private String describe(Streak slow) {
@@ -98,7 +99,7 @@ final class RequestJudge {
             return RequestCoverage.MOSTLY_BAD;
         } else if (isMostlyRefused()) {
             return RequestCoverage.MOSTLY_REFUSED;
-        } else if (isLastingRise(step.slower) && !step.slower.isBurst()) {
+        } else if (isLastingRise(step.slower, earlier.slow.withoutOutages()) && !step.slower.isBurst()) {
             return RequestCoverage.SLOWER;
         } else if (!wouldNoticeFailuresOf(step.exposedShare)) {
             return expectedCoverage(earlier);

@@ -115,6 +115,23 @@ final class SlowRequestsTest {
     }
 
     @Test
+    void shouldNotExcuseALastingRiseWithAPauseOfTheCollectorJustBefore() {
+        traffic.run(300, this::quickRequests);
+        traffic.begin(20, 0, ANSWERED);
+        traffic.pause(5);
+        traffic.tick();
+        RequestJudge judge = traffic.judge(0.05);
+
+        traffic.run(60, () -> {
+            traffic.quick(20, ANSWERED);
+            traffic.begin(10, NEVER, ANSWERED);
+        });
+
+        assertThat(judge.fault()).isEmpty();
+        assertThat(judge.coverage()).isEqualTo(RequestCoverage.SLOWER);
+    }
+
+    @Test
     void shouldAllowSlowRequestsToRiseByTheBoundForErrors() {
         RequestJudge judge = afterQuickRequests();
 
