@@ -1,7 +1,6 @@
 package dev.confab.internal.checks;
 
 import dev.confab.internal.findings.Code;
-import dev.confab.internal.seal.Keyring;
 import dev.confab.internal.state.Command;
 import dev.confab.internal.state.Operation;
 import dev.confab.internal.state.State;
@@ -93,15 +92,6 @@ public final class Checks {
             }
         }
         return new Verdict(List.copyOf(warnings), List.copyOf(refusals));
-    }
-
-    /** Why that command's plaintext must not be stored. A dry run would not tell, if the command also fails for another reason. */
-    public static List<Finding> plaintextRefusals(State state, Command command, Predicate<String> mayRead) {
-        Step unapplied = new Step(state, state, new Outcome.Unchanged(state.revision()), state.time());
-        RuleTrial rules = new RuleTrial(RuleChecker.forTrial(new RuleCache()), new Encryption(Keyring.EMPTY));
-        List<Finding> refusals = new ArrayList<>();
-        addLimited(new PlaintextCheck().find(new Trial(command, unapplied, mayRead, rules)), Found::refusal, refusals);
-        return refusals;
     }
 
     private static List<Found> find(Check check, Trial trial) {

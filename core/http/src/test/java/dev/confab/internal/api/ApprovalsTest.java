@@ -266,12 +266,15 @@ final class ApprovalsTest {
                 text(password, "{}"),
                 text(password, ROLLOUT),
                 forcedText(password, "{}", "placeholder"),
-                text("{'values':{'smtp.password':'hunter2','size':'many'}}", "{}"),
                 text("{'values':{'smtp.password':'hunter2','list[1]':'x'}}", "{}"))) {
             assertThat(post.apply(text).is("422 breaking-write").text())
                     .contains("[plaintext]")
                     .doesNotContain("hunter2");
         }
+        String besideABrokenRule = text("{'values':{'smtp.password':'hunter2','size':'many'}}", "{}");
+        assertThat(post.apply(besideABrokenRule).is("422 invalid-value").text())
+                .contains("size")
+                .doesNotContain("hunter2");
 
         assertThat(voter.map(home()).toMap()).isEmpty();
         post.apply(forcedText(password, "{}", "plaintext")).is("200");

@@ -14,16 +14,17 @@ import dev.confab.internal.api.message.ProposalMessages.ProposalBody;
 import dev.confab.internal.api.message.ProposalMessages.ProposalView;
 import dev.confab.internal.api.message.ProposalMessages.ProposedChange;
 import dev.confab.internal.api.message.WriteMessages.ChangeBody;
+import dev.confab.internal.api.message.WriteMessages.DryRunView;
 import dev.confab.internal.api.message.WriteMessages.TransactionBody;
-import dev.confab.internal.checks.Checks;
 import dev.confab.internal.findings.Code;
-import dev.confab.internal.state.Command;
-import dev.confab.internal.state.Operation;
+import dev.confab.internal.findings.Force;
+import dev.confab.internal.state.seal.Seals;
+import dev.confab.internal.text.SecretNames;
 import dev.confab.model.BreakingWriteException;
-import dev.confab.model.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -55,21 +56,32 @@ public final class ProposalOperations {
                 call, new TransactionBody(body.conditions(), changes, false, Optional.empty(), Optional.empty()));
     }
 
-    /** Other refusals can wait for the approval, but by then the history has the secret. This one tells of keys, so it needs {@code READ}. */
+    /** Other refusals can wait for the approval, but by then the history has the secret. A dry run needs {@code READ}. */
     private static void refusePlaintext(Call call, ProposedChanges content) {
-        if (content.force().and(call.query().force()).covers(Code.PLAINTEXT)) {
+        List<ChangeBody> changes = content.changes().stream()
+                .filter(one -> call.mayRead(one.namespace()))
+                .toList();
+        if (changes.isEmpty() || content.force().and(call.query().force()).covers(Code.PLAINTEXT)) {
             return;
         }
-        List<Operation> puts = content.changes().stream()
-                .filter(one -> call.mayRead(one.namespace()))
-                .<Operation>flatMap(
-                        one -> one.value().map(text -> new Operation.Put(one.namespace(), one.key(), text)).stream())
-                .toList();
-        List<Finding> refusals =
-                Checks.plaintextRefusals(call.state(), new Command.Update(List.of(), puts, false), call::mayRead);
-        if (!refusals.isEmpty()) {
-            throw new BreakingWriteException(refusals);
-        }
+        var body = new TransactionBody(List.of(), changes, false, Optional.empty(), Optional.empty());
+        var tried = (DryRunView) call.nested(
+                call.caller(), Map.of("dryRun", "true"), Map.of(), inner -> Transactions.commit(inner, body));
+        tried.refusal().map(Problem::read).ifPresent(refusal -> {
+            if (refusal.findings().stream().anyMatch(Force.of(Code.PLAINTEXT)::covers)) {
+                throw new BreakingWriteException(refusal.findings());
+            } else if (refusal.findings().isEmpty() && changes.stream().anyMatch(one -> mayBeSecret(call, one))) {
+                throw refusal; // a rule or a limit has ended the dry run before the checks
+            }
+        });
+    }
+
+    private static boolean mayBeSecret(Call call, ChangeBody change) {
+        Seals seals = call.state().seals();
+        return change.value().isPresent()
+                && !seals.isEmpty()
+                && (SecretNames.looksSecret(change.key())
+                        || !seals.directlyAbove(change.namespace()).isEmpty());
     }
 
     /** Only removes keys, which a full quota allows. An approval that is under way either fails, or is found. */
