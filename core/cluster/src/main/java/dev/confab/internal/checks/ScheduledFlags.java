@@ -28,7 +28,10 @@ final class ScheduledFlags {
     ScheduledFlags(Trial trial, String namespace, List<String> writtenFlags) {
         this.trial = trial;
         this.namespace = namespace;
-        this.flags = ScheduledKeys.of(trial.after(), namespace, writtenFlags)
+        // The write's own schedule was judged as of now, which is enough unless something is pending.
+        boolean hasTemporary =
+                trial.before().namespace(SystemNamespaces.expiry(namespace)).size() > 0;
+        this.flags = ScheduledKeys.of(hasTemporary ? trial.after() : trial.before(), namespace, writtenFlags)
                 .map(edit -> KeyGroups.uniform(edit.key()))
                 .collect(Collectors.toSet());
     }
