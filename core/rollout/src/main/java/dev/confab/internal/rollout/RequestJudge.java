@@ -173,7 +173,8 @@ final class RequestJudge {
     void end() {
         onTick();
         log.detach(step.tally);
-        boolean hasDoubt = coverage().isDoubt() && earlier.bad.highest() <= MOST;
+        boolean wasSlowAlready = coverage() == RequestCoverage.SLOWER && !isLastingRise(step.slower, earlier.slow);
+        boolean hasDoubt = coverage().isDoubt() && !wasSlowAlready && earlier.bad.highest() <= MOST;
         if (hasDoubt || earlier.bad.isExceeded(since().badShare(), rise())) {
             log.discardSince(beganNanos);
         }

@@ -132,6 +132,25 @@ final class SlowRequestsTest {
     }
 
     @Test
+    void shouldRememberAPartialOutageThatTheAttemptBeforeOnlyDoubted() {
+        Runnable outage = () -> {
+            traffic.quick(55, ANSWERED);
+            traffic.quick(20, FAILED);
+            traffic.begin(25, 0.5, ABANDONED);
+        };
+        traffic.run(300, () -> traffic.quick(100, ANSWERED));
+        traffic.run(20, outage);
+        RequestJudge first = traffic.judge(0.05);
+        traffic.run(100, outage);
+        traffic.end(first);
+        RequestJudge second = traffic.judge(0.05);
+
+        traffic.run(30, outage);
+
+        assertThat(second.fault()).isEmpty();
+    }
+
+    @Test
     void shouldAllowSlowRequestsToRiseByTheBoundForErrors() {
         RequestJudge judge = afterQuickRequests();
 
