@@ -217,9 +217,10 @@ final class ShopIT {
         succeed("remove prod/shop threads --wait");
     }
 
+    /** The pool's password is plaintext here, beside a sealed layer. */
     private static String importAndWait(String properties) throws IOException {
         cluster.write("values.properties", properties);
-        return cluster.command(0, "import prod/shop @values.properties --yes --wait");
+        return cluster.command(0, "import prod/shop @values.properties --yes --wait --force=plaintext");
     }
 
     private static String succeed(String line) {
